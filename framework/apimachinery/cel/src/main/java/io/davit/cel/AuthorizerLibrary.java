@@ -170,22 +170,22 @@ public final class AuthorizerLibrary {
         Authorizer.Resource with(Authorizer.Resource attributes, String value);
     }
 
-    private static Function builderFunction(String name, String id, AttributeSetter refinement) {
+    private static Function builderFunction(String name, String id, AttributeSetter setter) {
         return Function.named(name)
                 .member(id, RESOURCE_CHECK, List.of(RESOURCE_CHECK, SimpleType.STRING), a -> {
                     Resource check = (Resource) a[0];
-                    return new Resource(check.authorizer(), refinement.with(check.attributes(), stringArgument(a)));
+                    return new Resource(check.authorizer(), setter.with(check.attributes(), stringArgument(a)));
                 })
                 .build();
     }
 
     private interface DecisionAccessor {
-        Object of(Authorizer.Decision decision);
+        Object get(Authorizer.Decision decision);
     }
 
     private static Function decisionFunction(String name, String id, CelType type, DecisionAccessor accessor) {
         return Function.named(name)
-                .member(id, type, List.of(DECISION), a -> accessor.of(((Decision) a[0]).decision()))
+                .member(id, type, List.of(DECISION), a -> accessor.get(((Decision) a[0]).decision()))
                 .build();
     }
 }

@@ -43,9 +43,9 @@ public record DeviceFacts(String driver, boolean shared, Map<String, ?> attribut
                                     "allowMultipleAllocations",
                                     Type.BOOL,
                                     "attributes",
-                                    byDomainAndName(ATTRIBUTE_TYPE),
+                                    domainMapType(ATTRIBUTE_TYPE),
                                     "capacity",
-                                    byDomainAndName(Type.QUANTITY))));
+                                    domainMapType(Type.QUANTITY))));
 
     /** The allowed result types: a boolean, or an attribute whose type is known only at run time. */
     public static final List<Type> RESULTS = List.of(Type.BOOL, ATTRIBUTE_TYPE);
@@ -53,7 +53,7 @@ public record DeviceFacts(String driver, boolean shared, Map<String, ?> attribut
     /** A semantic version. */
     public record Version(String text) {}
 
-    private static Type byDomainAndName(Type value) {
+    private static Type domainMapType(Type value) {
         return Type.map(DOMAIN_TYPE, Type.map(NAME_TYPE, value, MAX_ATTRIBUTES), MAX_ATTRIBUTES);
     }
 
@@ -81,13 +81,15 @@ public record DeviceFacts(String driver, boolean shared, Map<String, ?> attribut
             return switch (String.valueOf(key)) {
                 case "driver" -> facts.driver();
                 case "allowMultipleAllocations" -> facts.shared();
-                case "attributes" -> read("attributes", () -> groupByDomain(facts.attributes(), Device::content));
-                case "capacity" -> read("capacity", () -> groupByDomain(facts.capacity(), ParsedValue.QUANTITY::of));
+                case "attributes" ->
+                    getOrCompute("attributes", () -> groupByDomain(facts.attributes(), Device::toCelValue));
+                case "capacity" ->
+                    getOrCompute("capacity", () -> groupByDomain(facts.capacity(), ParsedValue.QUANTITY::parse));
                 default -> null;
             };
         }
 
-        private Object read(String name, Supplier<Domains> value) {
+        private Object getOrCompute(String name, Supplier<Domains> value) {
             return cache.computeIfAbsent(name, any -> value.get());
         }
 
@@ -102,8 +104,8 @@ public record DeviceFacts(String driver, boolean shared, Map<String, ?> attribut
             return new Domains(domains);
         }
 
-        private static Object content(Object value) {
-            return value instanceof Version(String text) ? ParsedValue.VERSION.of(text) : value;
+        private static Object toCelValue(Object value) {
+            return value instanceof Version(String text) ? ParsedValue.VERSION.parse(text) : value;
         }
 
         @Override
@@ -169,7 +171,7 @@ public record DeviceFacts(String driver, boolean shared, Map<String, ?> attribut
             throw new IllegalStateException("unknown function " + function);
         }
 
-        Object of(Object text) {
+        Object parse(Object text) {
             return switch (program.evaluate(Map.of(TEXT_VARIABLE, text), Budget.perObject())) {
                 case Outcome.Result(Value value) -> value.content();
                 case Outcome.Failed(String message) -> new Failure(message);

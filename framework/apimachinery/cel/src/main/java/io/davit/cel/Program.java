@@ -51,7 +51,7 @@ public final class Program {
      * returns null for a missing one.
      */
     public Outcome evaluate(Function<String, @Nullable Object> variables, Budget budget) {
-        Plan.Run run = plan.run(name -> read(variables.apply(name), types.get(name)), budget.perCallLimit());
+        Plan.Run run = plan.run(name -> toCelValue(variables.apply(name), types.get(name)), budget.perCallLimit());
         boolean paid = budget.spend(run.cost());
         if (!paid) {
             return new Outcome.OverBudget(Outcome.Limit.TOTAL);
@@ -63,7 +63,7 @@ public final class Program {
         };
     }
 
-    private static @Nullable Object read(@Nullable Object input, @Nullable Type type) {
+    private static @Nullable Object toCelValue(@Nullable Object input, @Nullable Type type) {
         return switch (input) {
             case null -> null;
             case JsonNode node -> type == null ? JsonValues.plain(node) : JsonValues.of(node, type);
@@ -72,7 +72,7 @@ public final class Program {
             case Outcome.Failed(String message) -> new Failure(message);
             case Outcome.OverBudget ignored -> new Failure(Outcome.OverBudget.STOPPED);
             case Fields fields -> new LazyFields(fields, type);
-            case Optional<?> optional -> optional.map(value -> read(value, type == null ? null : type.element()));
+            case Optional<?> optional -> optional.map(value -> toCelValue(value, type == null ? null : type.element()));
             case Authorizer authorizer -> AuthorizerLibrary.value(authorizer);
             case ResourceCheck check -> AuthorizerLibrary.value(check);
             case Integer number -> (long) number;
@@ -105,7 +105,9 @@ public final class Program {
 
         @Override
         public @Nullable Object find(Object key) {
-            return key instanceof String name ? read(fields.field(name), type == null ? null : type.field(name)) : null;
+            return key instanceof String name
+                    ? toCelValue(fields.field(name), type == null ? null : type.field(name))
+                    : null;
         }
 
         @Override

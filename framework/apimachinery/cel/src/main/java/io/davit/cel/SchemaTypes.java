@@ -34,7 +34,7 @@ final class SchemaTypes {
     private static final Type PLAIN_STRING = Type.string(MAX_STRING_LENGTH);
 
     /** The definitions being resolved. A recursive reference becomes an object without fields. */
-    private final Set<String> resolving = new HashSet<>();
+    private final Set<String> referencesInProgress = new HashSet<>();
 
     private final @Nullable Schema metadata;
 
@@ -46,28 +46,28 @@ final class SchemaTypes {
      * @param metadata the schema of a resource's metadata; null to use the one in the resource's schema, or else just
      *     {@code name} and {@code generateName}
      */
-    static @Nullable Type of(Schema schema, boolean root, String name, @Nullable Schema metadata) {
-        return new SchemaTypes(metadata).read(schema, root, name);
+    static @Nullable Type toCelType(Schema schema, boolean root, String name, @Nullable Schema metadata) {
+        return new SchemaTypes(metadata).convertSchema(schema, root, name);
     }
 
-    private @Nullable Type read(Schema schema, boolean root, String name) {
+    private @Nullable Type convertSchema(Schema schema, boolean root, String name) {
         String reference = schema.reference();
         if (reference.isEmpty()) {
-            return resolve(schema, root, name);
+            return convertResolvedSchema(schema, root, name);
         }
         // OpenAPI declares a quantity as a string or a number, and union types are not accessible
         if (reference.equals(QUANTITY_DEFINITION)) {
             return null;
         }
-        if (!resolving.add(reference)) {
+        if (!referencesInProgress.add(reference)) {
             return Type.object(name, Map.of());
         }
-        Type type = resolve(schema, root, name);
-        resolving.remove(reference);
+        Type type = convertResolvedSchema(schema, root, name);
+        referencesInProgress.remove(reference);
         return type;
     }
 
-    private @Nullable Type resolve(Schema schema, boolean root, String name) {
+    private @Nullable Type convertResolvedSchema(Schema schema, boolean root, String name) {
         if (schema.intOrString()) {
             return Type.builder(Type.Kind.INT_OR_STRING, SimpleType.DYN)
                     .sizes(1, stringLength(schema, MAX_STRING_LENGTH))
@@ -97,7 +97,7 @@ final class SchemaTypes {
 
     private @Nullable Type listType(Schema schema, String name) {
         Schema items = schema.items();
-        Type element = items == null ? null : read(items, items.embeddedResource(), name + ".@idx");
+        Type element = items == null ? null : convertSchema(items, items.embeddedResource(), name + ".@idx");
         if (element == null) {
             return null;
         }
@@ -118,7 +118,7 @@ final class SchemaTypes {
     private @Nullable Type objectType(Schema schema, boolean root, String name) {
         Schema values = schema.additionalProperties();
         if (values != null) {
-            Type element = read(values, values.embeddedResource(), name + ".@elem");
+            Type element = convertSchema(values, values.embeddedResource(), name + ".@elem");
             if (element == null) {
                 return null;
             }
@@ -142,9 +142,9 @@ final class SchemaTypes {
             Schema of = property.getValue();
             String member = property.getKey();
             String escaped = Escaping.escape(member);
-            Type type = read(of, of.embeddedResource(), name + "." + (escaped == null ? member : escaped));
+            Type type = convertSchema(of, of.embeddedResource(), name + "." + (escaped == null ? member : escaped));
             if (type == null) {
-                members.put(member, HIDDEN);
+                members.put(member, HIDDEN_TYPE);
                 continue;
             }
             members.put(member, type);
@@ -162,7 +162,7 @@ final class SchemaTypes {
                 .build();
     }
 
-    private static final Type HIDDEN =
+    private static final Type HIDDEN_TYPE =
             Type.builder(Type.Kind.HIDDEN, SimpleType.DYN).nullable(true).build();
 
     private Map<String, Schema> withObjectMeta(Map<String, Schema> properties) {

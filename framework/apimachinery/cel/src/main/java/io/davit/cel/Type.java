@@ -50,16 +50,16 @@ public final class Type implements DeclaredType {
 
     static final long UNBOUNDED = Long.MAX_VALUE;
 
-    public static final Type DYN = simple(Kind.DYN, SimpleType.DYN, 1);
-    public static final Type NULL = simple(Kind.NULL, SimpleType.NULL_TYPE, 4);
-    public static final Type BOOL = simple(Kind.BOOL, SimpleType.BOOL, 4);
-    public static final Type INT = simple(Kind.INT, SimpleType.INT, 1);
-    public static final Type UINT = simple(Kind.UINT, SimpleType.UINT, 1);
-    public static final Type DOUBLE = simple(Kind.DOUBLE, SimpleType.DOUBLE, 1);
-    public static final Type STRING = simple(Kind.STRING, SimpleType.STRING, 2);
-    public static final Type BYTES = simple(Kind.BYTES, SimpleType.BYTES, 2);
-    public static final Type TIMESTAMP = simple(Kind.TIMESTAMP, SimpleType.TIMESTAMP, 12);
-    public static final Type DURATION = simple(Kind.DURATION, SimpleType.DURATION, 3);
+    public static final Type DYN = simpleType(Kind.DYN, SimpleType.DYN, 1);
+    public static final Type NULL = simpleType(Kind.NULL, SimpleType.NULL_TYPE, 4);
+    public static final Type BOOL = simpleType(Kind.BOOL, SimpleType.BOOL, 4);
+    public static final Type INT = simpleType(Kind.INT, SimpleType.INT, 1);
+    public static final Type UINT = simpleType(Kind.UINT, SimpleType.UINT, 1);
+    public static final Type DOUBLE = simpleType(Kind.DOUBLE, SimpleType.DOUBLE, 1);
+    public static final Type STRING = simpleType(Kind.STRING, SimpleType.STRING, 2);
+    public static final Type BYTES = simpleType(Kind.BYTES, SimpleType.BYTES, 2);
+    public static final Type TIMESTAMP = simpleType(Kind.TIMESTAMP, SimpleType.TIMESTAMP, 12);
+    public static final Type DURATION = simpleType(Kind.DURATION, SimpleType.DURATION, 3);
     public static final Type QUANTITY = libraryType("kubernetes.Quantity");
     /** {@code authorizer}: values are {@link Authorizer}s. */
     public static final Type AUTHORIZER = libraryType("kubernetes.authorization.Authorizer");
@@ -113,7 +113,7 @@ public final class Type implements DeclaredType {
      *     fields
      */
     public static @Nullable Type of(Schema schema, boolean resourceRoot) {
-        return SchemaTypes.of(schema, resourceRoot, "selfType", null);
+        return SchemaTypes.toCelType(schema, resourceRoot, "selfType", null);
     }
 
     /**
@@ -124,7 +124,7 @@ public final class Type implements DeclaredType {
      * @param metadata the metadata schema, or null to use the schema's own
      */
     public static @Nullable Type ofResource(Schema schema, String name, @Nullable Schema metadata) {
-        return SchemaTypes.of(schema, true, name, metadata);
+        return SchemaTypes.toCelType(schema, true, name, metadata);
     }
 
     /** Returns a string type with a maximum length. */
@@ -295,7 +295,7 @@ public final class Type implements DeclaredType {
         return TypeNames.declared(celType);
     }
 
-    private static Type simple(Kind kind, CelType celType, long minimumSize) {
+    private static Type simpleType(Kind kind, CelType celType, long minimumSize) {
         return builder(kind, celType).sizes(minimumSize, 0).build();
     }
 

@@ -34,7 +34,7 @@ class CompilerTest {
         return compiled.program().evaluate(Map.of("self", Json.parse(self)), Budget.perObject());
     }
 
-    private static JsonNode value(String expression, String self) {
+    private static JsonNode evaluateToJson(String expression, String self) {
         Outcome outcome = eval(expression, self);
         if (!(outcome instanceof Outcome.Result(Value value))) {
             throw new AssertionError(outcome);
@@ -44,18 +44,20 @@ class CompilerTest {
 
     @Test
     void evaluatesRulesOverJson() {
-        assertThat(value("self.n > 1 && self.s.startsWith('a')", "{\"n\":2,\"s\":\"ab\"}")
+        assertThat(evaluateToJson("self.n > 1 && self.s.startsWith('a')", "{\"n\":2,\"s\":\"ab\"}")
                         .booleanValue())
                 .isTrue();
-        assertThat(value("self.l.all(e, e.size() < 3)", "{\"l\":[\"a\",\"bb\"]}")
+        assertThat(evaluateToJson("self.l.all(e, e.size() < 3)", "{\"l\":[\"a\",\"bb\"]}")
                         .booleanValue())
                 .isTrue();
-        assertThat(value("self.l.map(e, e + 'x')", "{\"l\":[\"a\",\"bb\"]}").toString())
+        assertThat(evaluateToJson("self.l.map(e, e + 'x')", "{\"l\":[\"a\",\"bb\"]}")
+                        .toString())
                 .isEqualTo("[\"ax\",\"bbx\"]");
-        assertThat(value("has(self.n) ? self.n : 3", "{}").intValue()).isEqualTo(3);
-        assertThat(value("self.o.a__dash__b + 1", "{\"o\":{\"a-b\":1}}").intValue())
+        assertThat(evaluateToJson("has(self.n) ? self.n : 3", "{}").intValue()).isEqualTo(3);
+        assertThat(evaluateToJson("self.o.a__dash__b + 1", "{\"o\":{\"a-b\":1}}")
+                        .intValue())
                 .isEqualTo(2);
-        assertThat(value("self.o.namespace + self.o.__namespace__", "{\"o\":{\"namespace\":\"x\"}}")
+        assertThat(evaluateToJson("self.o.namespace + self.o.__namespace__", "{\"o\":{\"namespace\":\"x\"}}")
                         .stringValue())
                 .isEqualTo("xx");
     }

@@ -23,7 +23,7 @@ class HostileExpressionsTest {
                      "l": {"type": "array", "items": {"type": "integer"}}}}
                     """.getBytes(StandardCharsets.UTF_8))), false)));
 
-    private static String outcome(String expression) {
+    private static String evaluate(String expression) {
         return Assertions.assertTimeoutPreemptively(Duration.ofSeconds(20), () -> switch (Compiler.compile(
                 expression, DECLARATIONS)) {
             case Compilation.Rejected rejected ->
@@ -41,7 +41,7 @@ class HostileExpressionsTest {
 
     @Test
     void rejectsLongExpressions() {
-        assertThat(outcome("x".repeat(100_001)))
+        assertThat(evaluate("x".repeat(100_001)))
                 .isEqualTo("compilation failed: ERROR: <input>:-1:0: expression code point size exceeds limit: "
                         + "size: 100001, limit 100000");
     }
@@ -49,50 +49,50 @@ class HostileExpressionsTest {
     @Test
     void rejectsDeepNesting() {
         String rejected = "compilation failed: ERROR: <input>:-1:0: expression recursion limit exceeded: 250";
-        assertThat(outcome("(".repeat(200) + "self.n" + ")".repeat(200))).isEqualTo("5");
-        assertThat(outcome("(".repeat(260) + "self.n" + ")".repeat(260))).isEqualTo(rejected);
-        assertThat(outcome("[".repeat(260) + "1" + "]".repeat(260))).isEqualTo(rejected);
-        assertThat(outcome("{".repeat(300))).isEqualTo(rejected);
+        assertThat(evaluate("(".repeat(200) + "self.n" + ")".repeat(200))).isEqualTo("5");
+        assertThat(evaluate("(".repeat(260) + "self.n" + ")".repeat(260))).isEqualTo(rejected);
+        assertThat(evaluate("[".repeat(260) + "1" + "]".repeat(260))).isEqualTo(rejected);
+        assertThat(evaluate("{".repeat(300))).isEqualTo(rejected);
     }
 
     @Test
-    void rejectsLongChains() {
+    void rejectsOperatorChainsOverTheRecursionLimit() {
         String rejected = "compilation failed: ERROR: <input>:-1:0: max recursion depth exceeded";
-        assertThat(outcome("self.n" + " + self.n".repeat(240))).isEqualTo("1205");
-        assertThat(outcome("self.n" + " + self.n".repeat(260))).isEqualTo(rejected);
-        assertThat(outcome("self.l" + "[0]".repeat(300))).isEqualTo(rejected);
-        assertThat(outcome("self.s" + ".a".repeat(300))).isEqualTo(rejected);
-        assertThat(outcome("self.s" + ".size()".repeat(300))).isEqualTo(rejected);
+        assertThat(evaluate("self.n" + " + self.n".repeat(240))).isEqualTo("1205");
+        assertThat(evaluate("self.n" + " + self.n".repeat(260))).isEqualTo(rejected);
+        assertThat(evaluate("self.l" + "[0]".repeat(300))).isEqualTo(rejected);
+        assertThat(evaluate("self.s" + ".a".repeat(300))).isEqualTo(rejected);
+        assertThat(evaluate("self.s" + ".size()".repeat(300))).isEqualTo(rejected);
     }
 
     @Test
     void acceptsLongConditionals() {
-        assertThat(outcome("self.n == 1 || ".repeat(3000) + "self.n == 5")).isEqualTo("true");
-        assertThat(outcome("!".repeat(1001) + "(self.n == 1)")).isEqualTo("true");
-        assertThat(outcome("self.n > 0 " + "&& (self.n > 0 ".repeat(240) + ")".repeat(240)))
+        assertThat(evaluate("self.n == 1 || ".repeat(3000) + "self.n == 5")).isEqualTo("true");
+        assertThat(evaluate("!".repeat(1001) + "(self.n == 1)")).isEqualTo("true");
+        assertThat(evaluate("self.n > 0 " + "&& (self.n > 0 ".repeat(240) + ")".repeat(240)))
                 .isEqualTo("true");
     }
 
     @Test
     void rejectsOversizedRegexes() {
         String rejected = "compilation failed: ERROR: <input>:1:16: invalid matches argument";
-        assertThat(outcome("self.s.matches('(a{1000}){1000}')")).isEqualTo(rejected);
-        assertThat(outcome("self.s.matches('((a{100}){100}){100}')")).isEqualTo(rejected);
-        assertThat(outcome("self.s.matches('" + "(".repeat(1100) + "a" + ")".repeat(1100) + "')"))
+        assertThat(evaluate("self.s.matches('(a{1000}){1000}')")).isEqualTo(rejected);
+        assertThat(evaluate("self.s.matches('((a{100}){100}){100}')")).isEqualTo(rejected);
+        assertThat(evaluate("self.s.matches('" + "(".repeat(1100) + "a" + ")".repeat(1100) + "')"))
                 .isEqualTo(rejected);
-        assertThat(outcome("self.s.matches('" + "a".repeat(30_000) + "')")).isEqualTo("false");
-        assertThat(outcome("self.s.matches('(a*)*(a*)*(b*)*c$')")).isEqualTo("true");
+        assertThat(evaluate("self.s.matches('" + "a".repeat(30_000) + "')")).isEqualTo("false");
+        assertThat(evaluate("self.s.matches('(a*)*(a*)*(b*)*c$')")).isEqualTo("true");
     }
 
     @Test
-    void stopsNestedMacros() {
+    void nestedMacrosExceedTheCostLimit() {
         StringBuilder nested = new StringBuilder("x0 > 0");
         for (int i = 29; i >= 0; i--) {
             nested.insert(0, "self.l.all(x" + i + ", ").append(')');
         }
-        assertThat(outcome(nested.toString())).isEqualTo("OverBudget[limit=CALL]");
-        assertThat(outcome("lists.range(900000).all(x, x >= 0)")).isEqualTo("OverBudget[limit=CALL]");
-        assertThat(outcome("lists.range(9223372036854775807).size() > 0")).isEqualTo("OverBudget[limit=TOTAL]");
+        assertThat(evaluate(nested.toString())).isEqualTo("OverBudget[limit=CALL]");
+        assertThat(evaluate("lists.range(900000).all(x, x >= 0)")).isEqualTo("OverBudget[limit=CALL]");
+        assertThat(evaluate("lists.range(9223372036854775807).size() > 0")).isEqualTo("OverBudget[limit=TOTAL]");
     }
 
     @Test

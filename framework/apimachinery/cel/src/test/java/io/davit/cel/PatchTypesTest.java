@@ -12,7 +12,7 @@ class PatchTypesTest {
     private static final Declarations MUTATION = Declarations.mutation().with("object", Type.DYN);
     private static final List<Type> OPERATIONS = List.of(Type.list(Type.JSON_PATCH));
 
-    private static String value(String expression, List<Type> results) {
+    private static String evaluate(String expression, List<Type> results) {
         if (!(Compiler.compile(expression, MUTATION, results) instanceof Compilation.Compiled compiled)) {
             throw new AssertionError(Compiler.compile(expression, MUTATION, results));
         }
@@ -31,7 +31,7 @@ class PatchTypesTest {
 
     @Test
     void createsApplyConfigurations() {
-        assertThat(value(
+        assertThat(evaluate(
                         "Object{metadata: Object.metadata{labels: {'a': 'b'}}, spec: Object.spec{list: object.a + [2]}}",
                         List.of(Type.OBJECT_PATCH)))
                 .isEqualTo("{\"metadata\":{\"labels\":{\"a\":\"b\"}},\"spec\":{\"list\":[1,2]}}");
@@ -39,7 +39,7 @@ class PatchTypesTest {
 
     @Test
     void createsJsonPatchOperations() {
-        assertThat(value(
+        assertThat(evaluate(
                         "[JSONPatch{op: 'add', path: '/x/' + jsonpatch.escapeKey('a/b~c'), value: Object.x{y: 1}}]",
                         OPERATIONS))
                 .isEqualTo("[{\"op\":\"add\",\"path\":\"/x/a~1b~0c\",\"value\":{\"y\":1}}]");

@@ -38,11 +38,12 @@ class RecordedExpressionsTest {
             return suite.get("facts")
                     .valueStream()
                     .map(fact -> DynamicTest.dynamicTest(
-                            fact.get("expr").stringValue(), () -> check(fact, declarations, suite.get("self"))));
+                            fact.get("expr").stringValue(),
+                            () -> assertMatchesRecording(fact, declarations, suite.get("self"))));
         });
     }
 
-    private static void check(JsonNode fact, Declarations declarations, JsonNode self) {
+    private static void assertMatchesRecording(JsonNode fact, Declarations declarations, JsonNode self) {
         Compilation compilation = Compiler.compile(fact.get("expr").stringValue(), declarations);
         if (fact.has("reject")) {
             assertThat(compilation)

@@ -19,7 +19,7 @@ public final class GrpcCalls {
      *
      * @param name such as {@code grpc.health.v1.Health/Check}
      */
-    public static <Q extends Message, R extends Message> MethodDescriptor<Q, R> method(
+    public static <Q extends Message, R extends Message> MethodDescriptor<Q, R> methodDescriptor(
             String name, Q request, R response) {
         return MethodDescriptor.newBuilder(ProtoUtils.marshaller(request), ProtoUtils.marshaller(response))
                 .setType(MethodDescriptor.MethodType.UNARY)

@@ -29,7 +29,7 @@ public final class GrpcChannels {
      * @param keepAlive the interval between pings
      * @param keepAliveTimeout how long a ping may go unanswered before the connection is closed
      */
-    public static ManagedChannel remote(
+    public static ManagedChannel openRemote(
             URI url, ChannelCredentials credentials, Duration keepAlive, Duration keepAliveTimeout) {
         return NettyChannelBuilder.forAddress(url.getHost(), url.getPort(), credentials)
                 .maxInboundMessageSize(Integer.MAX_VALUE)
@@ -40,7 +40,7 @@ public final class GrpcChannels {
     }
 
     /** Creates a plaintext channel for blocking calls to a process on this node, at a Unix domain socket or an IP address. */
-    public static ManagedChannel local(SocketAddress address) {
+    public static ManagedChannel openLocal(SocketAddress address) {
         NettyChannelBuilder builder = NettyChannelBuilder.forAddress(address);
         if (address instanceof UnixDomainSocketAddress) {
             builder.channelType(NioDomainSocketChannel.class).withOption(ChannelOption.SO_KEEPALIVE, null);

@@ -42,7 +42,7 @@ public final class JsonPatch {
     }
 
     public static JsonPatch parse(byte[] document) {
-        JsonDocument read = PatchErrors.read(document);
+        JsonDocument read = PatchErrors.parseOrThrow(document);
         if (read.root().isNull()) {
             return new JsonPatch(List.of(), List.of());
         }
@@ -154,8 +154,8 @@ public final class JsonPatch {
     public String shown(ObjectNode object) {
         Applier run = new Applier(object.deepCopy());
         operations.forEach(run::apply);
-        run.traversed.add(run.root);
-        return PatchPrinter.toJson(run.root, run.traversed);
+        run.traversedNodes.add(run.root);
+        return PatchPrinter.toJson(run.root, run.traversedNodes);
     }
 
     private record Operation(String op, boolean hasFrom, String from, boolean hasPath, String path, JsonNode value) {
@@ -169,7 +169,7 @@ public final class JsonPatch {
             if (!node.isObject()) {
                 throw PatchErrors.wrongType(node, "value of type handlers.jsonPatchOp");
             }
-            node.properties().forEach(member -> check(member.getKey(), member.getValue(), index, problems));
+            node.properties().forEach(member -> validateField(member.getKey(), member.getValue(), index, problems));
             JsonNode value = node.get("value");
             return new Operation(
                     node.path("op").asString(""),
@@ -180,7 +180,7 @@ public final class JsonPatch {
                     value == null ? NullNode.getInstance() : value);
         }
 
-        private static void check(String name, JsonNode value, int index, List<String> problems) {
+        private static void validateField(String name, JsonNode value, int index, List<String> problems) {
             if (STRING_FIELDS.contains(name)) {
                 if (!value.isString() && !value.isNull()) {
                     throw PatchErrors.wrongType(value, "struct field jsonPatchOp." + name + " of type string");
@@ -195,7 +195,7 @@ public final class JsonPatch {
     private static final class Applier {
 
         /** The objects that paths have traversed. */
-        private final Set<JsonNode> traversed = Collections.newSetFromMap(new IdentityHashMap<>());
+        private final Set<JsonNode> traversedNodes = Collections.newSetFromMap(new IdentityHashMap<>());
 
         private JsonNode root;
         private int copiedBytes;
@@ -226,7 +226,7 @@ public final class JsonPatch {
 
         private void add(String path, JsonNode value) {
             add(
-                    parent(path, "add operation does not apply: doc is missing path: \"" + path + "\""),
+                    resolveParent(path, "add operation does not apply: doc is missing path: \"" + path + "\""),
                     path,
                     value,
                     "error in add for path: '" + path + "': ");
@@ -240,7 +240,7 @@ public final class JsonPatch {
                     array.insert(
                             key.equals("-")
                                     ? array.size()
-                                    : index(
+                                    : parseIndex(
                                             key,
                                             array.size() + 1,
                                             isNumber(key)
@@ -253,7 +253,7 @@ public final class JsonPatch {
 
         private void remove(String path) {
             remove(
-                    parent(path, "remove operation does not apply: doc is missing path: \"" + path + "\""),
+                    resolveParent(path, "remove operation does not apply: doc is missing path: \"" + path + "\""),
                     path,
                     "error in remove for path: '" + path + "': ");
         }
@@ -262,7 +262,7 @@ public final class JsonPatch {
             String key = Pointer.lastSegment(path);
             switch (parent) {
                 case ObjectNode object when object.has(key) -> object.remove(key);
-                case ArrayNode array -> array.remove(index(key, array.size(), error));
+                case ArrayNode array -> array.remove(parseIndex(key, array.size(), error));
                 default -> throw OperationException.missingValue(error + "Unable to remove nonexistent key: " + key);
             }
         }
@@ -276,11 +276,11 @@ public final class JsonPatch {
                 return;
             }
             String key = Pointer.lastSegment(path);
-            switch (parent(path, "replace operation does not apply: doc is missing path: " + path)) {
+            switch (resolveParent(path, "replace operation does not apply: doc is missing path: " + path)) {
                 case ObjectNode object -> object.set(key, value);
                 case ArrayNode array ->
                     array.set(
-                            index(
+                            parseIndex(
                                     key,
                                     array.size(),
                                     "replace operation does not apply: doc is missing key: " + path + ": "),
@@ -290,33 +290,38 @@ public final class JsonPatch {
         }
 
         private void move(String from, String path) {
-            JsonNode source = parent(from, "move operation does not apply: doc is missing from path: " + from);
+            JsonNode source = resolveParent(from, "move operation does not apply: doc is missing from path: " + from);
             String error = "error in move for path: '" + Pointer.lastSegment(from) + "': ";
-            JsonNode moved = member(source, from, error);
+            JsonNode moved = valueAt(source, from, error);
             remove(source, from, error);
             add(
-                    parent(path, "move operation does not apply: doc is missing destination path: " + path),
+                    resolveParent(path, "move operation does not apply: doc is missing destination path: " + path),
                     path,
                     moved,
                     "error in move for path: '" + path + "': ");
         }
 
         private void copy(String from, String path) {
-            JsonNode source = member(
-                    parent(from, "copy operation does not apply: doc is missing from path: " + from),
+            JsonNode source = valueAt(
+                    resolveParent(from, "copy operation does not apply: doc is missing from path: " + from),
                     from,
                     "error in copy for from: '" + from + "': ");
             copiedBytes = JsonTrees.estimateSize(source, copiedBytes, MAX_COPIED_BYTES);
-            JsonNode into = parent(path, "copy operation does not apply: doc is missing destination path: " + path);
+            JsonNode into =
+                    resolveParent(path, "copy operation does not apply: doc is missing destination path: " + path);
             // As in Go, the copy has sorted keys in the objects that earlier paths have traversed.
-            add(into, path, PatchPrinter.withSortedKeys(source, traversed), "error while adding value during copy: ");
+            add(
+                    into,
+                    path,
+                    PatchPrinter.withSortedKeys(source, traversedNodes),
+                    "error while adding value during copy: ");
         }
 
         private void test(String path, JsonNode value) {
             JsonNode actual = path.isEmpty()
                     ? root
-                    : member(
-                            parent(path, "test operation does not apply: is missing path: " + path),
+                    : valueAt(
+                            resolveParent(path, "test operation does not apply: is missing path: " + path),
                             path,
                             "error in test for path: '" + path + "': ");
             if (!Json.same(actual, value)) {
@@ -325,22 +330,24 @@ public final class JsonPatch {
         }
 
         /** Returns the value at the last segment of a path, or null if the member is absent. */
-        private static JsonNode member(JsonNode parent, String path, String error) {
-            JsonNode found = child(parent, Pointer.lastSegment(path), error);
+        private static JsonNode valueAt(JsonNode parent, String path, String error) {
+            JsonNode found = resolveChild(parent, Pointer.lastSegment(path), error);
             return found == null ? NullNode.getInstance() : found;
         }
 
         /** Returns the container of the last path segment. */
-        private JsonNode parent(String path, String missing) {
+        private JsonNode resolveParent(String path, String missing) {
             JsonNode at = root;
             for (String part : Pointer.parentSegments(path, () -> OperationException.missingValue(missing))) {
-                traversed.add(at);
-                at = at instanceof ArrayNode array && !isIndex(part, array.size()) ? null : child(at, part, missing);
+                traversedNodes.add(at);
+                at = at instanceof ArrayNode array && !isIndex(part, array.size())
+                        ? null
+                        : resolveChild(at, part, missing);
                 if (at == null || !at.isContainer()) {
                     throw OperationException.missingValue(missing);
                 }
             }
-            traversed.add(at);
+            traversedNodes.add(at);
             return at;
         }
 
@@ -353,10 +360,10 @@ public final class JsonPatch {
             }
         }
 
-        private static @Nullable JsonNode child(JsonNode parent, String key, String error) {
+        private static @Nullable JsonNode resolveChild(JsonNode parent, String key, String error) {
             return switch (parent) {
                 case ObjectNode object -> object.get(key);
-                case ArrayNode array -> array.get(index(key, array.size(), error));
+                case ArrayNode array -> array.get(parseIndex(key, array.size(), error));
                 default -> throw OperationException.of(error);
             };
         }
@@ -365,7 +372,7 @@ public final class JsonPatch {
             return key.matches("[+-]?[0-9]+");
         }
 
-        private static int index(String key, int size, String error) {
+        private static int parseIndex(String key, int size, String error) {
             String reason = isNumber(key)
                     ? "Unable to access invalid index: " + key + ": invalid index referenced"
                     : "strconv.Atoi: parsing " + Json.quote(key) + ": invalid syntax";

@@ -31,7 +31,7 @@ public final class MergePatch {
     }
 
     public static MergePatch parse(byte[] document) {
-        JsonDocument read = PatchErrors.read(document);
+        JsonDocument read = PatchErrors.parseOrThrow(document);
         if (read.root().isNull()) {
             throw ApiException.badRequest("Invalid JSON Patch");
         }
@@ -79,14 +79,14 @@ public final class MergePatch {
         return PatchPrinter.toJson(result, opened);
     }
 
-    private static void collectTraversed(ObjectNode into, ObjectNode patch, Set<JsonNode> opened) {
-        opened.add(into);
+    private static void collectTraversed(ObjectNode into, ObjectNode patch, Set<JsonNode> traversedNodes) {
+        traversedNodes.add(into);
         for (Map.Entry<String, JsonNode> member : patch.properties()) {
             JsonNode existing = into.get(member.getKey());
             if (!(existing instanceof ObjectNode below)) {
-                PatchPrinter.collectObjects(member.getValue(), opened);
+                PatchPrinter.collectObjects(member.getValue(), traversedNodes);
             } else if (member.getValue() instanceof ObjectNode deeper) {
-                collectTraversed(below, deeper, opened);
+                collectTraversed(below, deeper, traversedNodes);
             }
         }
     }

@@ -15,7 +15,7 @@ final class PatchErrors {
     private PatchErrors() {}
 
     /** Parses a patch document. Malformed JSON is a bad request. */
-    static JsonDocument read(byte[] document) {
+    static JsonDocument parseOrThrow(byte[] document) {
         try {
             return JsonDocument.read(document);
         } catch (ApiException e) {

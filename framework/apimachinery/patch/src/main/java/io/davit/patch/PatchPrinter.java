@@ -21,8 +21,8 @@ final class PatchPrinter {
     private PatchPrinter() {}
 
     /** Returns compact, HTML-escaped JSON in which the members of the given objects are sorted. */
-    static String toJson(JsonNode document, Set<JsonNode> opened) {
-        return Json.text(withSortedKeys(document, opened))
+    static String toJson(JsonNode document, Set<JsonNode> traversedNodes) {
+        return Json.text(withSortedKeys(document, traversedNodes))
                 .replace("<", "\\u003c")
                 .replace(">", "\\u003e")
                 .replace("&", "\\u0026")
@@ -31,47 +31,48 @@ final class PatchPrinter {
     }
 
     /** Returns a copy in which the given objects have sorted keys. */
-    static JsonNode withSortedKeys(JsonNode node, Set<JsonNode> opened) {
+    static JsonNode withSortedKeys(JsonNode node, Set<JsonNode> traversedNodes) {
         return switch (node) {
             case ObjectNode object -> {
                 ObjectNode result = Json.object();
-                Map<String, JsonNode> members = opened.contains(object) ? sorted(object) : null;
+                Map<String, JsonNode> members = traversedNodes.contains(object) ? sortedFields(object) : null;
                 if (members == null) {
                     object.properties()
-                            .forEach(each -> result.set(each.getKey(), withSortedKeys(each.getValue(), opened)));
+                            .forEach(
+                                    each -> result.set(each.getKey(), withSortedKeys(each.getValue(), traversedNodes)));
                 } else {
-                    members.forEach((key, value) -> result.set(key, withSortedKeys(value, opened)));
+                    members.forEach((key, value) -> result.set(key, withSortedKeys(value, traversedNodes)));
                 }
                 yield result;
             }
             case ArrayNode array -> {
                 ArrayNode result = Json.array();
-                array.forEach(each -> result.add(withSortedKeys(each, opened)));
+                array.forEach(each -> result.add(withSortedKeys(each, traversedNodes)));
                 yield result;
             }
             default -> node;
         };
     }
 
-    private static Map<String, JsonNode> sorted(ObjectNode object) {
+    private static Map<String, JsonNode> sortedFields(ObjectNode object) {
         Map<String, JsonNode> members = new TreeMap<>();
         object.properties().forEach(each -> members.put(each.getKey(), each.getValue()));
         return members;
     }
 
-    /** Adds all objects in a tree to {@code opened}, recursively. */
-    static void collectObjects(JsonNode node, Set<JsonNode> opened) {
+    /** Adds all objects in a tree to {@code traversedNodes}, recursively. */
+    static void collectObjects(JsonNode node, Set<JsonNode> traversedNodes) {
         if (node.isObject()) {
-            opened.add(node);
+            traversedNodes.add(node);
         }
-        node.forEach(each -> collectObjects(each, opened));
+        node.forEach(each -> collectObjects(each, traversedNodes));
     }
 
     /** Formats a tree as Go prints it, such as {@code map[a:1 b:[x <nil>]]}. */
     static String print(JsonNode node) {
         return switch (node) {
             case ObjectNode object ->
-                sorted(object).entrySet().stream()
+                sortedFields(object).entrySet().stream()
                         .map(each -> each.getKey() + ":" + print(each.getValue()))
                         .collect(Collectors.joining(" ", "map[", "]"));
             case ArrayNode array ->

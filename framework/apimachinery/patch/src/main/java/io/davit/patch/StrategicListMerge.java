@@ -70,14 +70,14 @@ final class StrategicListMerge {
         }
         if (replace) {
             plain.forEach(this::keyOf);
-            return list(plain);
+            return toArrayNode(plain);
         }
         old.removeIf(each -> each.has(mergeKey) && deleted.contains(keyOf(each)));
         return reorder(mergeMaps(old, plain), plain, old);
     }
 
     /** Returns the list without the values in {@code deletions}. */
-    ArrayNode delete(ArrayNode live, ArrayNode deletions) {
+    ArrayNode deleteElements(ArrayNode live, ArrayNode deletions) {
         if (live.isEmpty() && deletions.isEmpty()) {
             return live;
         }
@@ -137,13 +137,13 @@ final class StrategicListMerge {
         Set<Object> liveKeys = indexByKey(old).keySet();
         for (JsonNode change : patch) {
             if (isDeletion(change)) {
-                deleted.add(identity(change));
-            } else if (change.has(mergeKey) && !liveKeys.contains(identity(change))) {
+                deleted.add(identityOf(change));
+            } else if (change.has(mergeKey) && !liveKeys.contains(identityOf(change))) {
                 added.add(change);
             }
         }
         int length = old.size();
-        old.removeIf(each -> deleted.contains(identity(each)));
+        old.removeIf(each -> deleted.contains(identityOf(each)));
         old.addAll(added.subList(0, Math.min(added.size(), length - old.size())));
         return old;
     }
@@ -169,13 +169,13 @@ final class StrategicListMerge {
             if (each.has(PATCH_DIRECTIVE)) {
                 next++;
             } else {
-                next += identity(desired.get(at)).equals(identity(each)) ? 1 : 0;
+                next += identityOf(desired.get(at)).equals(identityOf(each)) ? 1 : 0;
                 at++;
             }
         }
         if (next < patchItems.size()) {
             throw PatchErrors.notApplicable("The order in patch list:\n" + Json.text(patch)
-                    + "\n doesn't match $setElementOrder list:\n" + Json.text(list(desired)) + "\n");
+                    + "\n doesn't match $setElementOrder list:\n" + Json.text(toArrayNode(desired)) + "\n");
         }
     }
 
@@ -210,7 +210,7 @@ final class StrategicListMerge {
         Map<Object, Integer> was = indexByKey(before);
         List<JsonNode> patched = new ArrayList<>();
         List<JsonNode> others = new ArrayList<>();
-        merged.forEach(each -> (desired.containsKey(identity(each)) ? patched : others).add(each));
+        merged.forEach(each -> (desired.containsKey(identityOf(each)) ? patched : others).add(each));
         patched.sort(Comparator.comparingInt(each -> indexOf(desired, each)));
         others.sort(Comparator.comparingInt(each -> indexOf(was, each)));
         ArrayNode result = Json.array();
@@ -229,16 +229,16 @@ final class StrategicListMerge {
     private Map<Object, Integer> indexByKey(List<JsonNode> elements) {
         Map<Object, Integer> indexes = new LinkedHashMap<>();
         for (JsonNode each : elements) {
-            indexes.putIfAbsent(identity(each), indexes.size());
+            indexes.putIfAbsent(identityOf(each), indexes.size());
         }
         return indexes;
     }
 
     private int indexOf(Map<Object, Integer> indexes, JsonNode element) {
-        return indexes.getOrDefault(identity(element), Integer.MAX_VALUE);
+        return indexes.getOrDefault(identityOf(element), Integer.MAX_VALUE);
     }
 
-    private Object identity(JsonNode element) {
+    private Object identityOf(JsonNode element) {
         return element.isObject() ? keyOf(element) : JsonTrees.scalarKey(element);
     }
 
@@ -274,7 +274,7 @@ final class StrategicListMerge {
         return new ArrayList<>(values.values());
     }
 
-    private static ArrayNode list(List<JsonNode> elements) {
+    private static ArrayNode toArrayNode(List<JsonNode> elements) {
         return Json.array().addAll(elements);
     }
 }

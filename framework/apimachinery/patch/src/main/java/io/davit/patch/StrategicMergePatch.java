@@ -104,13 +104,13 @@ public final class StrategicMergePatch {
         orderLists(into, patch, schema);
         for (Map.Entry<String, JsonNode> member : patch.properties()) {
             if (member.getKey().startsWith(DELETE_FROM_PRIMITIVE_LIST)) {
-                deleteFrom(
+                deleteFromPrimitiveList(
                         into,
                         directiveTarget(member.getKey(), "invalid patch format of primitive list"),
                         member.getValue(),
                         schema);
             } else {
-                mergeMember(into, member.getKey(), member.getValue(), field(schema, member.getKey()));
+                mergeMember(into, member.getKey(), member.getValue(), fieldSchema(schema, member.getKey()));
             }
         }
         return into;
@@ -161,7 +161,7 @@ public final class StrategicMergePatch {
             case ObjectNode map ->
                 map.properties()
                         .forEach(each ->
-                                each.setValue(normalizeIntegers(each.getValue(), field(schema, each.getKey()))));
+                                each.setValue(normalizeIntegers(each.getValue(), fieldSchema(schema, each.getKey()))));
             case ArrayNode list -> {
                 for (int i = 0; i < list.size(); i++) {
                     list.set(i, normalizeIntegers(list.get(i), schema.items()));
@@ -220,11 +220,12 @@ public final class StrategicMergePatch {
         into.retain(retained);
     }
 
-    private static void deleteFrom(ObjectNode into, String name, JsonNode values, @Nullable Schema schema) {
+    private static void deleteFromPrimitiveList(
+            ObjectNode into, String name, JsonNode values, @Nullable Schema schema) {
         if (values.isNull()) {
             into.remove(name);
         } else if (into.get(name) instanceof ArrayNode list && values instanceof ArrayNode deletions) {
-            into.set(name, StrategicListMerge.of(field(schema, name)).delete(list, deletions));
+            into.set(name, StrategicListMerge.of(fieldSchema(schema, name)).deleteElements(list, deletions));
         }
     }
 
@@ -237,10 +238,10 @@ public final class StrategicMergePatch {
                 throw ApiException.badRequest("invalid patch format of setElementOrder list");
             }
             String name = directiveTarget(directive, "invalid patch format of setElementOrder list");
-            ArrayNode live = list(into.get(name));
-            ArrayNode changes = list(patch.remove(name));
+            ArrayNode live = requireListOrNull(into.get(name));
+            ArrayNode changes = requireListOrNull(patch.remove(name));
             if (live != null || changes != null) {
-                Schema below = field(schema, name);
+                Schema below = fieldSchema(schema, name);
                 into.set(
                         name,
                         StrategicListMerge.of(below).mergeWithOrder(live, changes, order, hasMergeStrategy(below)));
@@ -248,7 +249,7 @@ public final class StrategicMergePatch {
         }
     }
 
-    private static @Nullable ArrayNode list(@Nullable JsonNode value) {
+    private static @Nullable ArrayNode requireListOrNull(@Nullable JsonNode value) {
         return switch (value) {
             case null -> null;
             case ArrayNode list -> list;
@@ -265,7 +266,7 @@ public final class StrategicMergePatch {
         return directive.substring(slash + 1);
     }
 
-    private static @Nullable Schema field(@Nullable Schema schema, String name) {
+    private static @Nullable Schema fieldSchema(@Nullable Schema schema, String name) {
         if (schema == null) {
             return null;
         }

@@ -155,7 +155,7 @@ class JsonPatchTest {
     }
 
     @Test
-    void checksTheOperationLimitFirst() {
+    void rejectsTooManyOperationsBeforeValidatingThem() {
         assertThatThrownBy(() -> apply("[" + "{},".repeat(10_000) + "{}]"))
                 .asInstanceOf(type(ApiException.class))
                 .satisfies(e -> assertThat(e.code()).isEqualTo(413))
@@ -198,7 +198,7 @@ class JsonPatchTest {
 
     /** Whatever is generated, the patch either applies or is refused in the words of the API. */
     @Test
-    void throwsOnlyApiExceptions() {
+    void randomPatchesThrowOnlyApiExceptions() {
         Random random = new Random(11);
         String[] paths = {
             "",

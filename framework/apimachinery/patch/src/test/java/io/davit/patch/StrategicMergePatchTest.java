@@ -25,26 +25,26 @@ class StrategicMergePatchTest {
 
     private static final Schema STRING = Schema.builder().type("string").build();
     private static final Schema NUMBER = Schema.builder().type("integer").build();
-    private static final Schema STRING_LIST = list(STRING).build();
-    private static final Schema ENV = map(Map.of("name", STRING, "value", STRING));
-    private static final Schema CONTAINER = map(Map.of(
+    private static final Schema STRING_LIST = listSchema(STRING).build();
+    private static final Schema ENV = objectSchema(Map.of("name", STRING, "value", STRING));
+    private static final Schema CONTAINER = objectSchema(Map.of(
             "name", STRING,
             "image", STRING,
             "args", STRING_LIST,
-            "env", mergeList(ENV, "name"),
-            "ports", mergeList(map(Map.of("port", NUMBER, "protocol", STRING)), "port")));
-    private static final Schema SCHEMA = map(Map.of(
+            "env", mergeListSchema(ENV, "name"),
+            "ports", mergeListSchema(objectSchema(Map.of("port", NUMBER, "protocol", STRING)), "port")));
+    private static final Schema SCHEMA = objectSchema(Map.of(
             "kind", STRING,
             "replicas", NUMBER,
             "labels",
                     Schema.builder().type("object").additionalProperties(STRING).build(),
-            "finalizers", list(STRING).patchStrategies(Set.of("merge")).build(),
-            "tolerations", list(ENV).build(),
-            "containers", mergeList(CONTAINER, "name"),
+            "finalizers", listSchema(STRING).patchStrategies(Set.of("merge")).build(),
+            "tolerations", listSchema(ENV).build(),
+            "containers", mergeListSchema(CONTAINER, "name"),
             "strategy",
                     Schema.builder()
                             .type("object")
-                            .properties(Map.of("type", STRING, "parameters", map(Map.of("a", NUMBER))))
+                            .properties(Map.of("type", STRING, "parameters", objectSchema(Map.of("a", NUMBER))))
                             .patchStrategies(Set.of("retainKeys"))
                             .build(),
             "whole",
@@ -204,7 +204,7 @@ class StrategicMergePatchTest {
         Random random = new Random(13);
         int applied = 0;
         for (int i = 0; i < 30_000; i++) {
-            byte[] patch = Json.bytes(map(random, 4));
+            byte[] patch = Json.bytes(randomMap(random, 4));
             try {
                 StrategicMergePatch.apply((ObjectNode) json(OBJECT), patch, SCHEMA);
                 applied++;
@@ -215,7 +215,7 @@ class StrategicMergePatchTest {
         assertThat(applied).isPositive();
     }
 
-    private static ObjectNode map(Random random, int depth) {
+    private static ObjectNode randomMap(Random random, int depth) {
         String[] names = {
             "containers",
             "env",
@@ -249,30 +249,33 @@ class StrategicMergePatchTest {
             case 1, 2:
                 return json("'" + words[random.nextInt(words.length)] + "'");
             case 3:
-                return map(random, depth - 1);
+                return randomMap(random, depth - 1);
             default:
                 var list = Json.array();
                 boolean maps = random.nextBoolean();
                 for (int n = random.nextInt(4); n > 0; n--) {
                     list.add(
                             maps
-                                    ? map(random, depth - 1).put("name", words[random.nextInt(words.length)])
+                                    ? randomMap(random, depth - 1).put("name", words[random.nextInt(words.length)])
                                     : randomValue(random, 0));
                 }
                 return list;
         }
     }
 
-    private static Schema map(Map<String, Schema> properties) {
+    private static Schema objectSchema(Map<String, Schema> properties) {
         return Schema.builder().type("object").properties(properties).build();
     }
 
-    private static Schema.Builder list(Schema items) {
+    private static Schema.Builder listSchema(Schema items) {
         return Schema.builder().type("array").items(items);
     }
 
-    private static Schema mergeList(Schema items, String key) {
-        return list(items).patchStrategies(Set.of("merge")).patchMergeKey(key).build();
+    private static Schema mergeListSchema(Schema items, String key) {
+        return listSchema(items)
+                .patchStrategies(Set.of("merge"))
+                .patchMergeKey(key)
+                .build();
     }
 
     private static JsonNode json(String text) {

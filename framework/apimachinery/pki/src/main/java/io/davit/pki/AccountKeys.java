@@ -63,8 +63,8 @@ public final class AccountKeys {
     private RSAPrivateCrtKey replaceSigningKey(List<RSAPublicKey> currentKeys) {
         RSAPrivateCrtKey created =
                 (RSAPrivateCrtKey) CertificateAuthority.newRsaKeyPair().getPrivate();
-        trust(created, currentKeys);
-        write(PRIVATE_KEY_FILE, Pem.key(created));
+        addTrustedKey(created, currentKeys);
+        writeFile(PRIVATE_KEY_FILE, Pem.encodePrivateKey(created));
         signingKey = created;
         modifiedTimes = modifiedTimes();
         return created;
@@ -101,11 +101,11 @@ public final class AccountKeys {
     public synchronized List<RSAPublicKey> trusted() {
         if (trustedKeys == null) {
             modifiedTimes = modifiedTimes();
-            List<RSAPublicKey> currentKeys = read(PUBLIC_KEY_FILE, Pem::publicKeys);
+            List<RSAPublicKey> currentKeys = readFile(PUBLIC_KEY_FILE, Pem::decodePublicKeys);
             trustedKeys = currentKeys == null ? List.of() : currentKeys;
-            signingKey = read(PRIVATE_KEY_FILE, AccountKeys::signingKey);
+            signingKey = readFile(PRIVATE_KEY_FILE, AccountKeys::parseSigningKey);
             if (signingKey != null) {
-                trust(signingKey, trustedKeys);
+                addTrustedKey(signingKey, trustedKeys);
             }
         }
         return trustedKeys;
@@ -129,12 +129,12 @@ public final class AccountKeys {
         }
     }
 
-    private void trust(RSAPrivateCrtKey key, List<RSAPublicKey> currentKeys) {
+    private void addTrustedKey(RSAPrivateCrtKey key, List<RSAPublicKey> currentKeys) {
         RSAPublicKey publicKey = publicOf(key);
         if (!currentKeys.contains(publicKey)) {
             List<RSAPublicKey> all = new ArrayList<>(currentKeys);
             all.addFirst(publicKey);
-            write(PUBLIC_KEY_FILE, Pem.publicKeys(all));
+            writeFile(PUBLIC_KEY_FILE, Pem.encodePublicKeys(all));
             trustedKeys = List.copyOf(all);
         }
     }
@@ -148,8 +148,8 @@ public final class AccountKeys {
         }
     }
 
-    private static RSAPrivateCrtKey signingKey(byte[] text) throws GeneralSecurityException {
-        if (Pem.key(text) instanceof RSAPrivateCrtKey rsa) {
+    private static RSAPrivateCrtKey parseSigningKey(byte[] text) throws GeneralSecurityException {
+        if (Pem.decodePrivateKey(text) instanceof RSAPrivateCrtKey rsa) {
             return rsa;
         }
         throw new GeneralSecurityException("not an RSA key");
@@ -159,7 +159,7 @@ public final class AccountKeys {
         T parse(byte[] text) throws GeneralSecurityException;
     }
 
-    private <T> @Nullable T read(String name, Parser<T> parser) {
+    private <T> @Nullable T readFile(String name, Parser<T> parser) {
         if (directory == null || !Files.exists(directory.resolve(name))) {
             return null;
         }
@@ -175,7 +175,7 @@ public final class AccountKeys {
         }
     }
 
-    private void write(String name, String text) {
+    private void writeFile(String name, String text) {
         if (directory == null) {
             return;
         }

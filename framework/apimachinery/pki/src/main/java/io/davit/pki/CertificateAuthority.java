@@ -64,11 +64,11 @@ record CertificateAuthority(Credential credential) {
         return selfSigned(new KeyPair(credential.certificate().getPublicKey(), credential.key()), name, now);
     }
 
-    Credential issueServing(KeyPair keys, HostNames hosts, Instant now) {
-        return issueServer(keys, "kube-apiserver", hosts, now);
+    Credential issueApiServerCertificate(KeyPair keys, HostNames hosts, Instant now) {
+        return issueServerCertificate(keys, "kube-apiserver", hosts, now);
     }
 
-    Credential issueServer(KeyPair keys, String name, HostNames hosts, Instant now) {
+    Credential issueServerCertificate(KeyPair keys, String name, HostNames hosts, Instant now) {
         return issue(keys, commonName(name), List.of(KeyPurposeId.id_kp_serverAuth), subjectAltNames(hosts), now);
     }
 
@@ -78,7 +78,7 @@ record CertificateAuthority(Credential credential) {
     }
 
     /** Issues a certificate for both server and client authentication. */
-    Credential issuePeer(KeyPair keys, String name, HostNames hosts, Instant now) {
+    Credential issuePeerCertificate(KeyPair keys, String name, HostNames hosts, Instant now) {
         return issue(
                 keys,
                 commonName(name),
@@ -94,11 +94,11 @@ record CertificateAuthority(Credential credential) {
         return new GeneralNames(names.toArray(GeneralName[]::new));
     }
 
-    Credential issueAdmin(KeyPair keys, Instant now) {
-        return issueClient(keys, Keyring.ADMINISTRATOR, List.of(Keyring.ADMINISTRATORS), now);
+    Credential issueAdminCertificate(KeyPair keys, Instant now) {
+        return issueClientCertificate(keys, Keyring.ADMINISTRATOR, List.of(Keyring.ADMINISTRATORS), now);
     }
 
-    Credential issueClient(KeyPair keys, String user, List<String> groups, Instant now) {
+    Credential issueClientCertificate(KeyPair keys, String user, List<String> groups, Instant now) {
         X500NameBuilder subject = new X500NameBuilder(BCStyle.INSTANCE);
         groups.forEach(group -> subject.addRDN(BCStyle.O, group));
         subject.addRDN(BCStyle.CN, user);
@@ -109,12 +109,12 @@ record CertificateAuthority(Credential credential) {
     X509Certificate sign(SigningRequest request, KeyUsages usages, Instant now, Instant end) {
         X509Certificate issuer = credential.certificate();
         try {
-            X509v3CertificateBuilder builder = builder(
+            X509v3CertificateBuilder builder = certificateBuilder(
                             subject(issuer),
                             request.subject(),
                             request.key(),
                             now,
-                            capToIssuer(issuer, end),
+                            capAtIssuerExpiry(issuer, end),
                             issuer.getPublicKey())
                     .addExtension(Extension.basicConstraints, true, new BasicConstraints(false));
             if (usages.bits() != 0) {
@@ -132,11 +132,11 @@ record CertificateAuthority(Credential credential) {
             }
             return sign(builder, credential.key());
         } catch (CertIOException e) {
-            throw cannotSign(e);
+            throw signingError(e);
         }
     }
 
-    private static Instant capToIssuer(X509Certificate issuer, Instant end) {
+    private static Instant capAtIssuerExpiry(X509Certificate issuer, Instant end) {
         Instant issuersEnd = issuer.getNotAfter().toInstant();
         return end.isAfter(issuersEnd) ? issuersEnd : end;
     }
@@ -162,7 +162,7 @@ record CertificateAuthority(Credential credential) {
 
     private static CertificateAuthority selfSigned(KeyPair keys, X500Name name, Instant now) {
         try {
-            X509v3CertificateBuilder builder = builder(
+            X509v3CertificateBuilder builder = certificateBuilder(
                             name, name, keys.getPublic(), now, now.plus(CA_VALIDITY), keys.getPublic())
                     .addExtension(Extension.basicConstraints, true, new BasicConstraints(true))
                     .addExtension(
@@ -172,7 +172,7 @@ record CertificateAuthority(Credential credential) {
             return new CertificateAuthority(
                     new Credential(keys.getPrivate(), List.of(sign(builder, keys.getPrivate()))));
         } catch (CertIOException e) {
-            throw cannotSign(e);
+            throw signingError(e);
         }
     }
 
@@ -184,12 +184,12 @@ record CertificateAuthority(Credential credential) {
             Instant now) {
         X509Certificate issuer = credential.certificate();
         try {
-            X509v3CertificateBuilder builder = builder(
+            X509v3CertificateBuilder builder = certificateBuilder(
                             subject(issuer),
                             subject,
                             keys.getPublic(),
                             now,
-                            capToIssuer(issuer, now.plus(CERTIFICATE_VALIDITY)),
+                            capAtIssuerExpiry(issuer, now.plus(CERTIFICATE_VALIDITY)),
                             issuer.getPublicKey())
                     .addExtension(Extension.basicConstraints, true, new BasicConstraints(false))
                     .addExtension(Extension.keyUsage, true, new KeyUsage(KeyUsage.digitalSignature))
@@ -202,11 +202,11 @@ record CertificateAuthority(Credential credential) {
             }
             return new Credential(keys.getPrivate(), List.of(sign(builder, credential.key())));
         } catch (CertIOException e) {
-            throw cannotSign(e);
+            throw signingError(e);
         }
     }
 
-    private static X509v3CertificateBuilder builder(
+    private static X509v3CertificateBuilder certificateBuilder(
             X500Name issuer, X500Name subject, PublicKey key, Instant now, Instant end, PublicKey issuersKey)
             throws CertIOException {
         try {
@@ -224,7 +224,7 @@ record CertificateAuthority(Credential credential) {
                             false,
                             extensions.createAuthorityKeyIdentifier(issuersKey));
         } catch (GeneralSecurityException e) {
-            throw cannotSign(e);
+            throw signingError(e);
         }
     }
 
@@ -233,7 +233,7 @@ record CertificateAuthority(Credential credential) {
             return new JcaX509CertificateConverter()
                     .getCertificate(builder.build(new JcaContentSignerBuilder(SIGNATURE_ALGORITHM).build(key)));
         } catch (OperatorCreationException | GeneralSecurityException e) {
-            throw cannotSign(e);
+            throw signingError(e);
         }
     }
 
@@ -245,7 +245,7 @@ record CertificateAuthority(Credential credential) {
         return X500Name.getInstance(certificate.getSubjectX500Principal().getEncoded());
     }
 
-    private static PkiException cannotSign(Exception e) {
+    private static PkiException signingError(Exception e) {
         return new PkiException("cannot sign a certificate: " + e.getMessage(), e);
     }
 }

@@ -14,8 +14,8 @@ public final class CertificateDirectory {
     public static final List<String> NAMES = Stream.of(
                     List.of(
                             KeyringFiles.CA,
-                            KeyringFiles.SERVING,
-                            KeyringFiles.ADMINISTRATOR,
+                            KeyringFiles.SERVING_CERT_NAME,
+                            KeyringFiles.ADMIN_CERT_NAME,
                             KeyringFiles.FRONT_PROXY),
                     EtcdCertificates.NAMES)
             .flatMap(List::stream)
@@ -76,6 +76,6 @@ public final class CertificateDirectory {
     /** Issues a client certificate with a new key. It is valid for a year and cannot be revoked. */
     public Credential issue(String user, List<String> groups) {
         return files.readCa(KeyringFiles.CA)
-                .issueClient(CertificateAuthority.newRsaKeyPair(), user, groups, clock.instant());
+                .issueClientCertificate(CertificateAuthority.newRsaKeyPair(), user, groups, clock.instant());
     }
 }

@@ -29,7 +29,7 @@ public record Credential(PrivateKey key, List<X509Certificate> chain) {
 
     /** Parses PEM certificates and a key in PKCS #8 (EC, RSA or EdDSA), PKCS #1 (RSA) or SEC 1 (EC). */
     public static Credential fromPem(byte[] certificates, byte[] key) throws GeneralSecurityException {
-        return new Credential(Pem.key(key), Pem.certificates(certificates));
+        return new Credential(Pem.decodePrivateKey(key), Pem.certificates(certificates));
     }
 
     /** Returns the leaf certificate. */
@@ -87,7 +87,7 @@ public record Credential(PrivateKey key, List<X509Certificate> chain) {
 
     /** Returns the private key as PKCS #8 PEM. */
     public String keyPem() {
-        return Pem.key(key);
+        return Pem.encodePrivateKey(key);
     }
 
     /** Omits the private key. */

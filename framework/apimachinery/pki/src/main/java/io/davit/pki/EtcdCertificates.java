@@ -67,10 +67,11 @@ final class EtcdCertificates {
     private Credential issue(String name, KeyPair keys, HostNames hosts) {
         CertificateAuthority ca = files.readCa(CA);
         return switch (name) {
-            case SERVER -> ca.issuePeer(keys, "kube-etcd", hosts, clock.instant());
-            case PEER -> ca.issuePeer(keys, "kube-etcd-peer", hosts, clock.instant());
-            case HEALTHCHECK_CLIENT -> ca.issueClient(keys, "kube-etcd-healthcheck-client", List.of(), clock.instant());
-            default -> ca.issueClient(keys, "kube-apiserver-etcd-client", List.of(), clock.instant());
+            case SERVER -> ca.issuePeerCertificate(keys, "kube-etcd", hosts, clock.instant());
+            case PEER -> ca.issuePeerCertificate(keys, "kube-etcd-peer", hosts, clock.instant());
+            case HEALTHCHECK_CLIENT ->
+                ca.issueClientCertificate(keys, "kube-etcd-healthcheck-client", List.of(), clock.instant());
+            default -> ca.issueClientCertificate(keys, "kube-apiserver-etcd-client", List.of(), clock.instant());
         };
     }
 }

@@ -39,7 +39,8 @@ public final class FrontProxy {
     /** Returns the client certificate, which is issued lazily and renewed before it expires. */
     public synchronized Credential client() {
         if (client == null || Validity.of(client.certificate(), clock).needsRenewal()) {
-            client = issuer().issueClient(CertificateAuthority.newKeyPair(), CLIENT, List.of(), clock.instant());
+            client = issuer().issueClientCertificate(
+                            CertificateAuthority.newKeyPair(), CLIENT, List.of(), clock.instant());
         }
         return client;
     }

@@ -25,8 +25,8 @@ final class InMemoryKeyring {
         CertificateAuthority issuer = ca;
         return new Keyring.CertificateSet(
                 issuer,
-                issuer.issueServing(servingKeys, hosts, clock.instant()),
-                () -> issuer.issueAdmin(administratorKeys(), clock.instant()));
+                issuer.issueApiServerCertificate(servingKeys, hosts, clock.instant()),
+                () -> issuer.issueAdminCertificate(administratorKeys(), clock.instant()));
     }
 
     private synchronized KeyPair administratorKeys() {

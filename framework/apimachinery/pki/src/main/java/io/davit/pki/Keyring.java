@@ -31,7 +31,7 @@ public final class Keyring {
     private final Function<HostNames, CertificateSet> reloader;
     private final @Nullable KeyringFiles files;
     private final List<Runnable> listeners = new CopyOnWriteArrayList<>();
-    private volatile CertificateSet current;
+    private volatile CertificateSet currentCertificates;
     private HostNames addedHosts = HostNames.of(List.of());
 
     /**
@@ -54,13 +54,13 @@ public final class Keyring {
             Clock clock,
             AccountKeys accountKeys,
             FrontProxy frontProxy,
-            CertificateSet current,
+            CertificateSet currentCertificates,
             Function<HostNames, CertificateSet> reloader,
             @Nullable KeyringFiles files) {
         this.clock = clock;
         this.accountKeys = accountKeys;
         this.frontProxy = frontProxy;
-        this.current = current;
+        this.currentCertificates = currentCertificates;
         this.reloader = reloader;
         this.files = files;
     }
@@ -89,7 +89,7 @@ public final class Keyring {
         return new Keyring(
                 clock,
                 AccountKeys.inDirectory(directory),
-                new FrontProxy(files::frontProxy, clock),
+                new FrontProxy(files::frontProxyCa, clock),
                 files.open(hosts),
                 added -> files.open(hosts.and(added)),
                 files);
@@ -113,17 +113,17 @@ public final class Keyring {
 
     /** Returns the CA for the serving certificate and for client certificates. */
     public X509Certificate authority() {
-        return current.ca();
+        return currentCertificates.ca();
     }
 
     /** Returns the serving certificate, whose chain does not include the CA. */
     public Credential serving() {
-        return current.serving();
+        return currentCertificates.serving();
     }
 
     /** Returns the serving certificate with the CA in its chain, for clients that pin the CA's hash. */
     public Credential servingWithAuthority() {
-        return current.servingWithChain;
+        return currentCertificates.servingWithChain;
     }
 
     /**
@@ -131,7 +131,7 @@ public final class Keyring {
      * takes a moment.
      */
     public Credential administrator() {
-        return current.administrator();
+        return currentCertificates.administrator();
     }
 
     /**
@@ -139,12 +139,14 @@ public final class Keyring {
      * renewal.
      */
     public Credential client(String user, List<String> groups) {
-        return current.issuer().issueClient(CertificateAuthority.newKeyPair(), user, groups, clock.instant());
+        return currentCertificates
+                .issuer()
+                .issueClientCertificate(CertificateAuthority.newKeyPair(), user, groups, clock.instant());
     }
 
     /** Returns the signer for certificate signing requests. */
     public Signer signer() {
-        return new Signer(() -> current.issuer());
+        return new Signer(() -> currentCertificates.issuer());
     }
 
     /** Returns the keys for service account tokens. */
@@ -165,7 +167,7 @@ public final class Keyring {
      * @throws PkiException if files cannot be read or written, in which case nothing has changed
      */
     public synchronized boolean renew() {
-        if (!current.needsRenewal(clock) && (files == null || !files.isModified())) {
+        if (!currentCertificates.needsRenewal(clock) && (files == null || !files.isModified())) {
             return false;
         }
         reissue();
@@ -184,7 +186,7 @@ public final class Keyring {
     }
 
     private void reissue() {
-        current = reloader.apply(addedHosts);
+        currentCertificates = reloader.apply(addedHosts);
         listeners.forEach(Runnable::run);
     }
 
@@ -200,7 +202,7 @@ public final class Keyring {
         private final @Nullable CertificateAuthority issuer;
         private final Credential serving;
         private final Credential servingWithChain;
-        private final Supplier<Credential> issueAdministrator;
+        private final Supplier<Credential> adminCredentialIssuer;
         private @Nullable Credential administrator;
 
         CertificateSet(CertificateAuthority issuer, Credential serving, Supplier<Credential> issueAdministrator) {
@@ -211,14 +213,14 @@ public final class Keyring {
                 X509Certificate ca,
                 @Nullable CertificateAuthority issuer,
                 Credential serving,
-                Supplier<Credential> issueAdministrator) {
+                Supplier<Credential> adminCredentialIssuer) {
             this.ca = ca;
             this.issuer = issuer;
             this.serving = serving;
             this.servingWithChain = new Credential(
                     serving.key(),
                     Stream.concat(serving.chain().stream(), Stream.of(ca())).toList());
-            this.issueAdministrator = issueAdministrator;
+            this.adminCredentialIssuer = adminCredentialIssuer;
         }
 
         X509Certificate ca() {
@@ -238,7 +240,7 @@ public final class Keyring {
 
         synchronized Credential administrator() {
             if (administrator == null) {
-                administrator = issueAdministrator.get();
+                administrator = adminCredentialIssuer.get();
             }
             return administrator;
         }

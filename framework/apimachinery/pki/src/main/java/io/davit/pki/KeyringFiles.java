@@ -30,8 +30,8 @@ final class KeyringFiles {
     static final String CA_NAME = "davit-ca";
 
     static final String CA = "ca";
-    static final String SERVING = "apiserver";
-    static final String ADMINISTRATOR = "admin";
+    static final String SERVING_CERT_NAME = "apiserver";
+    static final String ADMIN_CERT_NAME = "admin";
 
     /** The file name that kubeadm uses. */
     static final String FRONT_PROXY = "front-proxy-ca";
@@ -65,7 +65,7 @@ final class KeyringFiles {
 
     private List<FileTime> modifiedTimes() {
         List<FileTime> times = new ArrayList<>();
-        for (String name : List.of(CA, SERVING, ADMINISTRATOR)) {
+        for (String name : List.of(CA, SERVING_CERT_NAME, ADMIN_CERT_NAME)) {
             try {
                 times.add(Files.getLastModifiedTime(file(name, ".crt")));
             } catch (IOException unreadable) {
@@ -87,9 +87,10 @@ final class KeyringFiles {
         Credential credential = readPair(name);
         return switch (name) {
             case CA, FRONT_PROXY -> readCa(name).renew(clock.instant()).credential();
-            case SERVING ->
-                ca.issueServing(credential.keyPair(), HostNames.of(credential.certificate()), clock.instant());
-            case ADMINISTRATOR -> ca.issueAdmin(credential.keyPair(), clock.instant());
+            case SERVING_CERT_NAME ->
+                ca.issueApiServerCertificate(
+                        credential.keyPair(), HostNames.of(credential.certificate()), clock.instant());
+            case ADMIN_CERT_NAME -> ca.issueAdminCertificate(credential.keyPair(), clock.instant());
             default -> new EtcdCertificates(this, clock).renewCertificate(name);
         };
     }
@@ -98,7 +99,7 @@ final class KeyringFiles {
         if (Files.exists(file(CA, ".crt")) || Files.exists(file(CA, ".key"))) {
             return load(hosts);
         }
-        if (Files.exists(file(SERVING, ".crt")) || Files.exists(file(ADMINISTRATOR, ".crt"))) {
+        if (Files.exists(file(SERVING_CERT_NAME, ".crt")) || Files.exists(file(ADMIN_CERT_NAME, ".crt"))) {
             throw invalidFile(file(CA, ".crt"), "is missing, but other certificates exist");
         }
         return create(hosts);
@@ -119,20 +120,23 @@ final class KeyringFiles {
             KeyringFiles files = new KeyringFiles(prepared, clock);
             CertificateAuthority ca = CertificateAuthority.create(CA_NAME, clock.instant());
             files.writePair(CA, ca.credential());
-            Credential serving = ca.issueServing(CertificateAuthority.newKeyPair(), hosts, clock.instant());
-            files.writePair(SERVING, serving);
+            Credential serving =
+                    ca.issueApiServerCertificate(CertificateAuthority.newKeyPair(), hosts, clock.instant());
+            files.writePair(SERVING_CERT_NAME, serving);
             Files.move(prepared, directory, StandardCopyOption.ATOMIC_MOVE);
             PrivateFiles.syncDirectory(directory.toAbsolutePath().getParent());
-            keyring = new Keyring.CertificateSet(ca, serving, () -> newAdministrator(ca));
+            keyring = new Keyring.CertificateSet(ca, serving, () -> issueAdminCredential(ca));
         } catch (IOException e) {
             throw new PkiException("cannot write certificates to " + directory + ": " + PrivateFiles.describe(e), e);
         }
         return keyring;
     }
 
-    private Credential newAdministrator(CertificateAuthority ca) {
+    private Credential issueAdminCredential(CertificateAuthority ca) {
         Credential created = reissue(
-                ADMINISTRATOR, CertificateAuthority.newRsaKeyPair(), keys -> ca.issueAdmin(keys, clock.instant()));
+                ADMIN_CERT_NAME,
+                CertificateAuthority.newRsaKeyPair(),
+                keys -> ca.issueAdminCertificate(keys, clock.instant()));
         modifiedTimes = modifiedTimes();
         return created;
     }
@@ -141,28 +145,32 @@ final class KeyringFiles {
         CertificateAuthority ca = loadCa(CA);
         X509Certificate issuer = ca.credential().certificate();
         Credential serving = loadOrIssue(
-                SERVING,
+                SERVING_CERT_NAME,
                 issuer,
                 CertificateAuthority::newKeyPair,
                 credential -> HostNames.of(credential.certificate()).covers(hosts),
-                keys -> ca.issueServing(keys, hosts, clock.instant()));
-        Credential administrator = loadAdministrator(ca);
+                keys -> ca.issueApiServerCertificate(keys, hosts, clock.instant()));
+        Credential administrator = loadAdminCredential(ca);
         warnAboutClockSkew();
         return new Keyring.CertificateSet(ca, serving, () -> administrator);
     }
 
     /** Replaces a non-RSA key, which some client libraries cannot read. The old certificate stays valid. */
-    private Credential loadAdministrator(CertificateAuthority ca) {
-        Function<KeyPair, Credential> issue = keys -> ca.issueAdmin(keys, clock.instant());
+    private Credential loadAdminCredential(CertificateAuthority ca) {
+        Function<KeyPair, Credential> issue = keys -> ca.issueAdminCertificate(keys, clock.instant());
         Credential credential = loadOrIssue(
-                ADMINISTRATOR, ca.credential().certificate(), CertificateAuthority::newRsaKeyPair, any -> true, issue);
+                ADMIN_CERT_NAME,
+                ca.credential().certificate(),
+                CertificateAuthority::newRsaKeyPair,
+                any -> true,
+                issue);
         return credential.key().getAlgorithm().equals("RSA")
                 ? credential
-                : reissue(ADMINISTRATOR, CertificateAuthority.newRsaKeyPair(), issue);
+                : reissue(ADMIN_CERT_NAME, CertificateAuthority.newRsaKeyPair(), issue);
     }
 
     /** Created if it is missing, as in directories from earlier releases. */
-    CertificateAuthority frontProxy() {
+    CertificateAuthority frontProxyCa() {
         if (hasPair(FRONT_PROXY)) {
             return loadCa(FRONT_PROXY);
         }
@@ -250,7 +258,7 @@ final class KeyringFiles {
         Path certificateFile = file(name, ".crt");
         Path keyFile = file(name, ".key");
         List<X509Certificate> chain = read(certificateFile, Pem::certificates);
-        PrivateKey key = read(keyFile, Pem::key);
+        PrivateKey key = read(keyFile, Pem::decodePrivateKey);
         if (!new Credential(key, chain).keyMatchesCertificate()) {
             throw invalidFile(keyFile, "does not match " + certificateFile);
         }

@@ -50,13 +50,13 @@ public final class Pem {
         return text.toString();
     }
 
-    static String key(PrivateKey key) {
+    static String encodePrivateKey(PrivateKey key) {
         return encodeBlock(PRIVATE_KEY, key.getEncoded());
     }
 
     /** Encodes a private key, using PKCS #1 for RSA because some client libraries support no other format. */
     static String encodeClientKey(PrivateKey key) {
-        return key.getAlgorithm().equals("RSA") ? encodeBlock(RSA_KEY, RsaKey.toPkcs1(key)) : key(key);
+        return key.getAlgorithm().equals("RSA") ? encodeBlock(RSA_KEY, RsaKey.toPkcs1(key)) : encodePrivateKey(key);
     }
 
     /** Parses all certificates in PEM data, which must contain at least one. */
@@ -71,7 +71,7 @@ public final class Pem {
         return certificates;
     }
 
-    static PrivateKey key(byte[] text) throws GeneralSecurityException {
+    static PrivateKey decodePrivateKey(byte[] text) throws GeneralSecurityException {
         String pem = new String(text, StandardCharsets.US_ASCII);
         try {
             Optional<byte[]> curve = decodeBlock(EC_KEY, pem);
@@ -80,19 +80,19 @@ public final class Pem {
                     : decodeBlock(PRIVATE_KEY, pem)
                             .or(() -> decodeBlock(RSA_KEY, pem).map(RsaKey::toPkcs8))
                             .orElseThrow(() -> new GeneralSecurityException("no PKCS #8, RSA or EC private key found"));
-            return key(new PKCS8EncodedKeySpec(encoded));
+            return decodePrivateKey(new PKCS8EncodedKeySpec(encoded));
         } catch (IllegalArgumentException e) {
             throw new GeneralSecurityException("the private key is not base64", e);
         }
     }
 
-    static String publicKeys(Collection<RSAPublicKey> keys) {
+    static String encodePublicKeys(Collection<RSAPublicKey> keys) {
         return keys.stream()
                 .map(key -> encodeBlock(PUBLIC_KEY, key.getEncoded()))
                 .collect(Collectors.joining());
     }
 
-    static List<RSAPublicKey> publicKeys(byte[] text) throws GeneralSecurityException {
+    static List<RSAPublicKey> decodePublicKeys(byte[] text) throws GeneralSecurityException {
         List<RSAPublicKey> keys = new ArrayList<>();
         String end = "-----END " + PUBLIC_KEY + "-----";
         for (String part : new String(text, StandardCharsets.US_ASCII).split(end, -1)) {
@@ -114,7 +114,7 @@ public final class Pem {
                 : Optional.of(Base64.getMimeDecoder().decode(pem.substring(from + start.length(), to)));
     }
 
-    private static PrivateKey key(PKCS8EncodedKeySpec encoded) throws GeneralSecurityException {
+    private static PrivateKey decodePrivateKey(PKCS8EncodedKeySpec encoded) throws GeneralSecurityException {
         InvalidKeySpecException wrong = new InvalidKeySpecException("unsupported private key type");
         for (String algorithm : ALGORITHMS) {
             try {

@@ -44,7 +44,7 @@ public record ServerIdentity(List<X509Certificate> authorities, PrivateKey autho
         return new ServerIdentity(
                 List.of(ca.credential().certificate()),
                 ca.credential().key(),
-                ca.issueServer(CertificateAuthority.newKeyPair(), name, hosts, clock.instant()));
+                ca.issueServerCertificate(CertificateAuthority.newKeyPair(), name, hosts, clock.instant()));
     }
 
     /** Each CA has a unique name, so that clients select the right one. */
@@ -78,7 +78,8 @@ public record ServerIdentity(List<X509Certificate> authorities, PrivateKey autho
                             authorities,
                             authorityKey,
                             new CertificateAuthority(new Credential(authorityKey, List.of(newest)))
-                                    .issueServer(CertificateAuthority.newKeyPair(), name, hosts, clock.instant()));
+                                    .issueServerCertificate(
+                                            CertificateAuthority.newKeyPair(), name, hosts, clock.instant()));
         }
         return authorities.size() == 1
                         || CertificateAuthority.issuedAt(serving.certificate()).isAfter(cutoff)
@@ -110,7 +111,7 @@ public record ServerIdentity(List<X509Certificate> authorities, PrivateKey autho
     public Map<String, String> toPem() {
         return Map.of(
                 CA_BUNDLE, Pem.certificates(authorities),
-                CA_KEY, Pem.key(authorityKey),
+                CA_KEY, Pem.encodePrivateKey(authorityKey),
                 CERTIFICATE, serving.certificatePem(),
                 KEY, serving.keyPem());
     }
@@ -123,9 +124,9 @@ public record ServerIdentity(List<X509Certificate> authorities, PrivateKey autho
     public static ServerIdentity fromPem(Map<String, String> texts) {
         try {
             ServerIdentity read = new ServerIdentity(
-                    Pem.certificates(text(texts, CA_BUNDLE)),
-                    Pem.key(text(texts, CA_KEY)),
-                    Credential.fromPem(text(texts, CERTIFICATE), text(texts, KEY)));
+                    Pem.certificates(requiredEntry(texts, CA_BUNDLE)),
+                    Pem.decodePrivateKey(requiredEntry(texts, CA_KEY)),
+                    Credential.fromPem(requiredEntry(texts, CERTIFICATE), requiredEntry(texts, KEY)));
             if (!read.serving.keyMatchesCertificate()) {
                 throw new PkiException("%s does not match %s".formatted(KEY, CERTIFICATE));
             }
@@ -141,7 +142,7 @@ public record ServerIdentity(List<X509Certificate> authorities, PrivateKey autho
         }
     }
 
-    private static byte[] text(Map<String, String> texts, String name) throws GeneralSecurityException {
+    private static byte[] requiredEntry(Map<String, String> texts, String name) throws GeneralSecurityException {
         String text = texts.get(name);
         if (text == null) {
             throw new GeneralSecurityException("missing " + name);

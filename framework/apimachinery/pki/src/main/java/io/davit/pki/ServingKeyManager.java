@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class ServingKeyManager extends X509ExtendedKeyManager {
 
-    private final Supplier<Credential> serving;
+    private final Supplier<Credential> credentialSupplier;
     private volatile Generations generations;
 
     /**
@@ -28,22 +28,22 @@ public final class ServingKeyManager extends X509ExtendedKeyManager {
             return "serving-" + number;
         }
 
-        Credential of(String alias) {
+        Credential credentialFor(String alias) {
             return alias.equals(alias()) ? latest : previous;
         }
     }
 
     /**
-     * @param serving supplies the current serving certificate
+     * @param credentialSupplier supplies the current serving certificate
      */
-    public ServingKeyManager(Supplier<Credential> serving) {
-        this.serving = serving;
-        Credential first = serving.get();
+    public ServingKeyManager(Supplier<Credential> credentialSupplier) {
+        this.credentialSupplier = credentialSupplier;
+        Credential first = credentialSupplier.get();
         this.generations = new Generations(0, first, first);
     }
 
-    private synchronized Generations current() {
-        Credential now = serving.get();
+    private synchronized Generations currentGenerations() {
+        Credential now = credentialSupplier.get();
         if (now != generations.latest()) {
             generations = new Generations(generations.number() + 1, now, generations.latest());
         }
@@ -53,18 +53,18 @@ public final class ServingKeyManager extends X509ExtendedKeyManager {
     @Override
     public @Nullable String chooseEngineServerAlias(
             String keyType, Principal @Nullable [] issuers, @Nullable SSLEngine engine) {
-        Generations current = current();
+        Generations current = currentGenerations();
         return current.latest().key().getAlgorithm().equals(keyType) ? current.alias() : null;
     }
 
     @Override
     public X509Certificate[] getCertificateChain(String alias) {
-        return generations.of(alias).chain().toArray(X509Certificate[]::new);
+        return generations.credentialFor(alias).chain().toArray(X509Certificate[]::new);
     }
 
     @Override
     public PrivateKey getPrivateKey(String alias) {
-        return generations.of(alias).key();
+        return generations.credentialFor(alias).key();
     }
 
     @Override

@@ -50,7 +50,7 @@ public final class SigningRequest {
     private SigningRequest(JcaPKCS10CertificationRequest request) throws GeneralSecurityException {
         this.subject = request.getSubject();
         this.key = request.getPublicKey();
-        this.names = names(request.getRequestedExtensions());
+        this.names = parseAlternativeNames(request.getRequestedExtensions());
     }
 
     /**
@@ -84,18 +84,18 @@ public final class SigningRequest {
 
     /** Returns the common name, which Kubernetes uses as the user name, or an empty string. */
     public String commonName() {
-        return values(BCStyle.CN).reduce("", (first, last) -> last);
+        return subjectValues(BCStyle.CN).reduce("", (first, last) -> last);
     }
 
     /** Returns the organizations, which Kubernetes uses as groups. */
     public List<String> organizations() {
-        return values(BCStyle.O).toList();
+        return subjectValues(BCStyle.O).toList();
     }
 
     /** Returns the types of subject alternative names in the request. */
     public Set<NameKind> names() {
         EnumSet<NameKind> kinds = EnumSet.noneOf(NameKind.class);
-        names.forEach(name -> kinds.add(kind(name.getTagNo())));
+        names.forEach(name -> kinds.add(toNameKind(name.getTagNo())));
         return kinds;
     }
 
@@ -112,7 +112,7 @@ public final class SigningRequest {
         return names.toArray(GeneralName[]::new);
     }
 
-    private Stream<String> values(ASN1ObjectIdentifier type) {
+    private Stream<String> subjectValues(ASN1ObjectIdentifier type) {
         return Arrays.stream(subject.getRDNs())
                 .flatMap(part -> Arrays.stream(part.getTypesAndValues()))
                 .filter(part -> part.getType().equals(type))
@@ -121,7 +121,7 @@ public final class SigningRequest {
                 .map(value -> ((ASN1String) value).getString());
     }
 
-    private static List<GeneralName> names(@Nullable Extensions extensions) {
+    private static List<GeneralName> parseAlternativeNames(@Nullable Extensions extensions) {
         GeneralNames names =
                 extensions == null ? null : GeneralNames.fromExtensions(extensions, Extension.subjectAlternativeName);
         return names == null
@@ -138,7 +138,7 @@ public final class SigningRequest {
                 || tag == GeneralName.uniformResourceIdentifier;
     }
 
-    private static NameKind kind(int tag) {
+    private static NameKind toNameKind(int tag) {
         return switch (tag) {
             case GeneralName.dNSName -> NameKind.DNS;
             case GeneralName.rfc822Name -> NameKind.EMAIL;

@@ -67,7 +67,7 @@ class CertificateDirectoryTest {
     }
 
     @Test
-    void issuesEtcdCertificatesOnRequest() throws Exception {
+    void onlyMakeForEtcdIssuesEtcdCertificates() throws Exception {
         Keyring.in(temp.resolve("pki"), HOSTS, Clock.systemUTC());
         CertificateDirectory directory = directory(Clock.systemUTC());
         assertThat(directory.names()).containsExactly("ca", "apiserver", "admin");

@@ -27,16 +27,17 @@ class EcKeyTest {
                         key.getParams().getOrder().bitLength(), key.getS(), new ASN1ObjectIdentifier(number))
                 .getEncoded();
 
-        ECPrivateKey read = (ECPrivateKey) Pem.key(pem(bare));
+        ECPrivateKey read = (ECPrivateKey) Pem.decodePrivateKey(pem(bare));
 
         assertThat(read.getS()).isEqualTo(key.getS());
         assertThat(read.getParams().getCurve()).isEqualTo(key.getParams().getCurve());
-        assertThatThrownBy(() -> Pem.key(pem(Arrays.copyOf(bare, 20)))).isInstanceOf(GeneralSecurityException.class);
+        assertThatThrownBy(() -> Pem.decodePrivateKey(pem(Arrays.copyOf(bare, 20))))
+                .isInstanceOf(GeneralSecurityException.class);
     }
 
     @Test
     void rejectsAKeyWithoutItsCurve() {
-        assertThatThrownBy(() -> Pem.key(pem(new byte[] {0x30, 0x06, 0x02, 0x01, 0x01, 0x04, 0x01, 0x07})))
+        assertThatThrownBy(() -> Pem.decodePrivateKey(pem(new byte[] {0x30, 0x06, 0x02, 0x01, 0x01, 0x04, 0x01, 0x07})))
                 .isInstanceOf(GeneralSecurityException.class);
     }
 

@@ -70,7 +70,7 @@ class KeyringTest {
     }
 
     @Test
-    void everythingIsSignedByTheCa() throws Exception {
+    void allCertificatesAreSignedByTheCa() throws Exception {
         KeyringContents keyring = open();
 
         keyring.serving().certificate().verify(keyring.ca().getPublicKey());
@@ -140,7 +140,7 @@ class KeyringTest {
 
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
-    void renewsCertificatesInUse(boolean retained) throws Exception {
+    void renewsCertificatesOfAnOpenKeyringAndNotifiesListeners(boolean retained) throws Exception {
         Instant[] now = {NOW};
         Clock clock = ((InstantSource) () -> now[0]).withZone(ZoneOffset.UTC);
         Keyring keyring = retained ? Keyring.in(pki, HOSTS, clock) : Keyring.inMemory(HOSTS, clock);
@@ -170,8 +170,8 @@ class KeyringTest {
     void capsCertificateExpiryAtTheCaExpiry() {
         CertificateAuthority ca = CertificateAuthority.create("davit-ca", NOW);
 
-        Credential late =
-                ca.issueClient(CertificateAuthority.newKeyPair(), "a", List.of("b"), NOW.plus(Duration.ofDays(3600)));
+        Credential late = ca.issueClientCertificate(
+                CertificateAuthority.newKeyPair(), "a", List.of("b"), NOW.plus(Duration.ofDays(3600)));
 
         assertThat(late.certificate().getNotAfter())
                 .isEqualTo(ca.credential().certificate().getNotAfter());
@@ -190,7 +190,7 @@ class KeyringTest {
     }
 
     @Test
-    void fastOpenDefersTheAdminCertificate() {
+    void openIssuesTheAdminCertificateLazily() {
         Keyring keyring = Keyring.open(pki, HOSTS, clockAt(NOW));
         assertThat(pki.resolve("admin.crt")).doesNotExist();
 
@@ -212,7 +212,7 @@ class KeyringTest {
     }
 
     @Test
-    void removesLeftoversOfACrash() throws IOException {
+    void removesAPartiallyWrittenPkiDirectory() throws IOException {
         Path unfinished = temp.resolve("data/pki.new");
         Files.createDirectories(unfinished);
         Files.writeString(unfinished.resolve("ca.key"), "half");
@@ -226,7 +226,7 @@ class KeyringTest {
         KeyringContents first = open();
         CertificateAuthority ca = new CertificateAuthority(Credential.fromPem(
                 Files.readAllBytes(pki.resolve("ca.crt")), Files.readAllBytes(pki.resolve("ca.key"))));
-        Credential old = ca.issueAdmin(CertificateAuthority.newKeyPair(), NOW);
+        Credential old = ca.issueAdminCertificate(CertificateAuthority.newKeyPair(), NOW);
         Files.writeString(pki.resolve("admin.key"), old.keyPem());
         Files.writeString(pki.resolve("admin.crt"), old.certificatePem());
 

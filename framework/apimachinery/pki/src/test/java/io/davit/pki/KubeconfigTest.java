@@ -31,7 +31,7 @@ class KubeconfigTest {
             new Kubeconfig(URI.create("https://127.0.0.1:6443"), KEYRING.authority(), KEYRING.administrator());
 
     @Test
-    void embedsEverythingAsPem() {
+    void embedsCertificatesAndKeyAsPem() {
         String text = kubeconfig.text();
 
         assertThat(text)
@@ -47,7 +47,7 @@ class KubeconfigTest {
         String key = embeddedData(kubeconfig.text(), "client-key-data");
 
         assertThat(key).startsWith("-----BEGIN RSA PRIVATE KEY-----\n").endsWith("\n-----END RSA PRIVATE KEY-----\n");
-        assertThat(Pem.key(key.getBytes(StandardCharsets.US_ASCII)))
+        assertThat(Pem.decodePrivateKey(key.getBytes(StandardCharsets.US_ASCII)))
                 .isEqualTo(KEYRING.administrator().key());
     }
 

@@ -21,7 +21,7 @@ class ServerIdentityTest {
     private static final HostNames HOSTS = HostNames.of(List.of("pages.web.svc"));
     private static final Duration HOUR = Duration.ofHours(1);
 
-    private final ServerIdentity first = ServerIdentity.create("pages", HOSTS, clockAt(START));
+    private final ServerIdentity initialIdentity = ServerIdentity.create("pages", HOSTS, clockAt(START));
 
     private static Clock clockAt(Instant time) {
         return Clock.fixed(time, ZoneOffset.UTC);
@@ -29,23 +29,23 @@ class ServerIdentityTest {
 
     @Test
     void isUnchangedUntilRenewalIsDue() {
-        assertThat(first.renewed(HOSTS, HOUR, clockAt(START.plus(Duration.ofDays(300)))))
-                .isSameAs(first);
+        assertThat(initialIdentity.renewed(HOSTS, HOUR, clockAt(START.plus(Duration.ofDays(300)))))
+                .isSameAs(initialIdentity);
     }
 
     @Test
     void renewsAnExpiringCertificateWithTheSameCa() {
-        ServerIdentity next = first.renewed(HOSTS, HOUR, clockAt(START.plus(Duration.ofDays(306))));
-        assertThat(next.authorities()).isEqualTo(first.authorities());
-        assertThat(next.serving()).isNotEqualTo(first.serving());
+        ServerIdentity next = initialIdentity.renewed(HOSTS, HOUR, clockAt(START.plus(Duration.ofDays(306))));
+        assertThat(next.authorities()).isEqualTo(initialIdentity.authorities());
+        assertThat(next.serving()).isNotEqualTo(initialIdentity.serving());
         assertThat(next.serving().certificate().getNotAfter())
-                .isAfter(first.serving().certificate().getNotAfter());
+                .isAfter(initialIdentity.serving().certificate().getNotAfter());
     }
 
     /** Whoever knows the step before or the one after trusts what is shown: ten years and more of hourly looks, an hour of which clients may lag. */
     @Test
     void staysTrustedDuringCaRotation() throws CertificateException {
-        List<ServerIdentity> steps = new ArrayList<>(List.of(first));
+        List<ServerIdentity> steps = new ArrayList<>(List.of(initialIdentity));
         for (Instant now = START; now.isBefore(START.plus(Duration.ofDays(3000))); now = now.plus(Duration.ofDays(5))) {
             for (int hours = 0; hours < 4; hours++) {
                 ServerIdentity next = steps.getLast().renewed(HOSTS, HOUR, clockAt(now.plus(HOUR.multipliedBy(hours))));
@@ -54,7 +54,7 @@ class ServerIdentityTest {
                 }
             }
         }
-        assertThat(steps.getLast().authorities()).hasSize(1).doesNotContainAnyElementsOf(first.authorities());
+        assertThat(steps.getLast().authorities()).hasSize(1).doesNotContainAnyElementsOf(initialIdentity.authorities());
         for (int i = 1; i < steps.size(); i++) {
             assertTrusts(steps.get(i - 1), steps.get(i));
             assertTrusts(steps.get(i), steps.get(i - 1));
@@ -76,14 +76,14 @@ class ServerIdentityTest {
     @Test
     void reissuesImmediatelyForNewHostsIfTheCaIsTrusted() {
         HostNames more = HOSTS.and(HostNames.of(List.of("other.web.svc")));
-        ServerIdentity next = first.renewed(more, HOUR, clockAt(START.plus(HOUR.multipliedBy(2))));
+        ServerIdentity next = initialIdentity.renewed(more, HOUR, clockAt(START.plus(HOUR.multipliedBy(2))));
         assertThat(HostNames.of(next.serving().certificate()).covers(more)).isTrue();
     }
 
     @Test
-    void roundTrips() {
-        assertThat(ServerIdentity.fromPem(first.toPem())).isEqualTo(first);
-        assertThat(first.toString()).contains("CN=pages").doesNotContain("PRIVATE");
+    void roundTripsThroughPem() {
+        assertThat(ServerIdentity.fromPem(initialIdentity.toPem())).isEqualTo(initialIdentity);
+        assertThat(initialIdentity.toString()).contains("CN=pages").doesNotContain("PRIVATE");
     }
 
     @Test
@@ -96,7 +96,7 @@ class ServerIdentityTest {
     }
 
     private void assertRejected(String name, String text, String message) {
-        Map<String, String> texts = new HashMap<>(first.toPem());
+        Map<String, String> texts = new HashMap<>(initialIdentity.toPem());
         texts.put(name, text);
         assertThatThrownBy(() -> ServerIdentity.fromPem(texts))
                 .isInstanceOf(PkiException.class)

@@ -26,7 +26,7 @@ public final class ApplyConfigurationMerger {
         Typed patch = new Typed(configuration, type, apiVersion);
         List<String> errors = patch.complaintsAlsoOfNulls();
         if (!errors.isEmpty()) {
-            throw failure("failed to convert patch object to typed object: " + join(errors));
+            throw failure("failed to convert patch object to typed object: " + formatErrors(errors));
         }
         List<String> atomics = patch.atomics();
         if (!atomics.isEmpty()) {
@@ -36,7 +36,7 @@ public final class ApplyConfigurationMerger {
         return new Typed(object, type, apiVersion).merge(patch).object().deepCopy();
     }
 
-    private static String join(List<String> errors) {
+    private static String formatErrors(List<String> errors) {
         return errors.size() == 1 ? errors.getFirst() : "errors:\n  " + String.join("\n  ", errors);
     }
 

@@ -56,14 +56,14 @@ public sealed interface Invocation<P extends Policy> {
             P policy, @Nullable PolicyBinding binding, String reason) implements Invocation<P> {}
 
     /** Returns all invocations for a request, in the order of policies and bindings. */
-    static <P extends Policy> List<Invocation<P>> all(
+    static <P extends Policy> List<Invocation<P>> forRequest(
             List<BoundPolicy<P>> policies, PolicyRequest request, ParamSource params) {
         List<Invocation<P>> all = new ArrayList<>();
-        policies.forEach(bound -> collect(bound, request, params, all));
+        policies.forEach(bound -> collectInvocations(bound, request, params, all));
         return all;
     }
 
-    private static <P extends Policy> void collect(
+    private static <P extends Policy> void collectInvocations(
             BoundPolicy<P> bound, PolicyRequest request, ParamSource params, List<Invocation<P>> into) {
         P policy = bound.policy();
         MatchedVersion matchedVersion;
@@ -73,7 +73,7 @@ public sealed interface Invocation<P extends Policy> {
             if (matchedVersion == null) {
                 return;
             }
-            objects = policy.paramKind() == null ? null : params.of(policy.paramKind());
+            objects = policy.paramKind() == null ? null : params.listerFor(policy.paramKind());
         } catch (MisconfiguredPolicyException e) {
             into.add(new Misconfigured<>(policy, null, "failed to configure policy: " + e.reason()));
             return;
@@ -81,7 +81,7 @@ public sealed interface Invocation<P extends Policy> {
         for (PolicyBinding binding : bound.bindings()) {
             try {
                 if (match(binding.matchResources(), request) != null) {
-                    for (ObjectNode param : params(objects, binding, request)) {
+                    for (ObjectNode param : resolveParams(objects, binding, request)) {
                         into.add(new Ready<>(policy, binding, matchedVersion, param));
                     }
                 }
@@ -101,7 +101,7 @@ public sealed interface Invocation<P extends Policy> {
     }
 
     /** Returns the parameter objects, where a null element means no parameter. */
-    private static List<@Nullable ObjectNode> params(
+    private static List<@Nullable ObjectNode> resolveParams(
             ParamSource.@Nullable ParamLister objects, PolicyBinding binding, PolicyRequest request)
             throws MisconfiguredPolicyException {
         ParamReference reference = binding.paramRef();

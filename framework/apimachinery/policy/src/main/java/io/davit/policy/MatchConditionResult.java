@@ -50,10 +50,10 @@ public sealed interface MatchConditionResult {
                 }
             }
         }
-        return failures.isEmpty() ? new Matched() : new Failed(join(failures));
+        return failures.isEmpty() ? new Matched() : new Failed(formatFailures(failures));
     }
 
-    private static String join(List<String> failures) {
+    private static String formatFailures(List<String> failures) {
         List<String> different = failures.stream().distinct().toList();
         return different.size() == 1 ? different.getFirst() : "[" + String.join(", ", different) + "]";
     }

@@ -40,10 +40,10 @@ public record MatchConstraints(
 
     /** Returns the version under which the request matches, or null if it does not. */
     public @Nullable MatchedVersion match(PolicyRequest request) {
-        if (!selectsObject(request) || find(excludeRules, request) != null) {
+        if (!selectsObject(request) || findMatch(excludeRules, request) != null) {
             return null;
         }
-        MatchedVersion match = rules.isEmpty() ? request.requestVersion() : find(rules, request);
+        MatchedVersion match = rules.isEmpty() ? request.requestVersion() : findMatch(rules, request);
         return match != null && selectsNamespace(request) ? match : null;
     }
 
@@ -63,18 +63,18 @@ public record MatchConstraints(
         return labels != null && selector.matches(labels);
     }
 
-    private @Nullable MatchedVersion find(List<ResourceRule> candidates, PolicyRequest request) {
+    private @Nullable MatchedVersion findMatch(List<ResourceRule> candidates, PolicyRequest request) {
         for (ResourceRule rule : candidates) {
             if (rule.covers(request.name()) && covers(rule, request, request.requestVersion())) {
                 return request.requestVersion();
             }
         }
-        return candidates.isEmpty() || !matchEquivalent ? null : findEquivalent(candidates, request);
+        return candidates.isEmpty() || !matchEquivalent ? null : findEquivalentMatch(candidates, request);
     }
 
-    private static @Nullable MatchedVersion findEquivalent(List<ResourceRule> candidates, PolicyRequest request) {
+    private static @Nullable MatchedVersion findEquivalentMatch(List<ResourceRule> candidates, PolicyRequest request) {
         for (ResourceRule rule : candidates) {
-            for (MatchedVersion other : request.equivalents()) {
+            for (MatchedVersion other : request.equivalentVersions()) {
                 if (rule.covers(request.name()) && covers(rule, request, other)) {
                     return other;
                 }

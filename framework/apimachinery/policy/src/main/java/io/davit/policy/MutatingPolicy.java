@@ -38,7 +38,7 @@ public record MutatingPolicy(
     public static MutatingPolicy of(ObjectNode object) {
         JsonNode spec = object.path("spec");
         ParamKind params = ParamKind.of(spec.path("paramKind"));
-        PolicyExpressions expressions = PolicyExpressions.mutating(params != null);
+        PolicyExpressions expressions = PolicyExpressions.forMutatingPolicy(params != null);
         Map<String, PolicyExpression> variables = ValidatingPolicy.compileVariables(spec, expressions);
         return new MutatingPolicy(
                 object.path("metadata").path("name").asString(""),
@@ -47,7 +47,7 @@ public record MutatingPolicy(
                 spec.path("failurePolicy").asString("").equals("Ignore"),
                 spec.path("reinvocationPolicy").asString("").equals("IfNeeded"),
                 variables,
-                ValidatingPolicy.conditions(spec, expressions),
+                ValidatingPolicy.compileMatchConditions(spec, expressions),
                 compileMutations(spec, expressions));
     }
 

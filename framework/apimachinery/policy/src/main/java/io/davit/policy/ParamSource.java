@@ -11,7 +11,7 @@ public interface ParamSource {
      *
      * @throws MisconfiguredPolicyException if the kind does not exist
      */
-    ParamLister of(ParamKind kind) throws MisconfiguredPolicyException;
+    ParamLister listerFor(ParamKind kind) throws MisconfiguredPolicyException;
 
     /** Objects of one kind. */
     interface ParamLister {

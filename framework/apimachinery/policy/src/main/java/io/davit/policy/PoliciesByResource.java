@@ -17,7 +17,7 @@ import java.util.stream.Collectors;
 public final class PoliciesByResource<T> {
 
     private final Map<String, List<T>> byResource = new HashMap<>();
-    private final List<T> forAnyResource = new ArrayList<>();
+    private final List<T> wildcardPolicies = new ArrayList<>();
 
     /**
      * @param policies the policies in evaluation order
@@ -26,11 +26,11 @@ public final class PoliciesByResource<T> {
         for (T policy : policies) {
             Set<String> resources = resources(constraints.apply(policy));
             if (resources.isEmpty() || resources.contains("*")) {
-                forAnyResource.add(policy);
+                wildcardPolicies.add(policy);
                 byResource.values().forEach(each -> each.add(policy));
             } else {
                 resources.forEach(resource -> byResource
-                        .computeIfAbsent(resource, any -> new ArrayList<>(forAnyResource))
+                        .computeIfAbsent(resource, any -> new ArrayList<>(wildcardPolicies))
                         .add(policy));
             }
         }
@@ -47,9 +47,9 @@ public final class PoliciesByResource<T> {
      * Returns the candidates for a resource. The group and version are ignored, because equivalent resources may differ
      * in them.
      */
-    public List<T> of(GroupResource resource) {
+    public List<T> candidatesFor(GroupResource resource) {
         return ExemptResources.contains(resource)
                 ? List.of()
-                : Collections.unmodifiableList(byResource.getOrDefault(resource.resource(), forAnyResource));
+                : Collections.unmodifiableList(byResource.getOrDefault(resource.resource(), wildcardPolicies));
     }
 }

@@ -121,14 +121,14 @@ final class PolicyActivation implements Function<String, @Nullable Object> {
     /** Returns the AdmissionRequest for expressions and webhooks, without its objects. */
     static ObjectNode admissionRequest(PolicyRequest request, GroupVersionKind kind, GroupVersionResource resource) {
         ObjectNode result = Json.object();
-        result.set("kind", kind(kind));
-        result.set("resource", resource(resource));
-        put(result, "subResource", request.subresource());
-        result.set("requestKind", kind(request.requestVersion().kind()));
-        result.set("requestResource", resource(request.requestVersion().resource()));
-        put(result, "requestSubResource", request.subresource());
-        put(result, "name", request.name());
-        put(result, "namespace", request.namespace());
+        result.set("kind", kindToJson(kind));
+        result.set("resource", resourceToJson(resource));
+        putIfNotEmpty(result, "subResource", request.subresource());
+        result.set("requestKind", kindToJson(request.requestVersion().kind()));
+        result.set("requestResource", resourceToJson(request.requestVersion().resource()));
+        putIfNotEmpty(result, "requestSubResource", request.subresource());
+        putIfNotEmpty(result, "name", request.name());
+        putIfNotEmpty(result, "namespace", request.namespace());
         result.put("operation", request.operation());
         result.set("userInfo", request.userInfo());
         result.put("dryRun", request.dryRun());
@@ -136,21 +136,21 @@ final class PolicyActivation implements Function<String, @Nullable Object> {
         return result;
     }
 
-    private static ObjectNode kind(GroupVersionKind kind) {
+    private static ObjectNode kindToJson(GroupVersionKind kind) {
         return Json.object()
                 .put("group", kind.group())
                 .put("version", kind.version())
                 .put("kind", kind.kind());
     }
 
-    private static ObjectNode resource(GroupVersionResource resource) {
+    private static ObjectNode resourceToJson(GroupVersionResource resource) {
         return Json.object()
                 .put("group", resource.group())
                 .put("version", resource.version())
                 .put("resource", resource.resource());
     }
 
-    private static void put(ObjectNode into, String field, String text) {
+    private static void putIfNotEmpty(ObjectNode into, String field, String text) {
         if (!text.isEmpty()) {
             into.put(field, text);
         }

@@ -30,19 +30,19 @@ public final class PolicyExpressions {
      * Returns a compiler for a validating policy.
      *
      * @param params whether it takes parameters
-     * @param composes whether it has variables
+     * @param hasVariables whether it has variables
      */
-    public static PolicyExpressions validating(boolean params, boolean composes) {
-        return new PolicyExpressions(false, params, composes);
+    public static PolicyExpressions forValidatingPolicy(boolean params, boolean hasVariables) {
+        return new PolicyExpressions(false, params, hasVariables);
     }
 
     /** Returns a compiler for a mutating policy. */
-    public static PolicyExpressions mutating(boolean params) {
+    public static PolicyExpressions forMutatingPolicy(boolean params) {
         return new PolicyExpressions(true, params, true);
     }
 
     /** Returns a compiler for a webhook's match conditions. */
-    public static PolicyExpressions ofWebhook() {
+    public static PolicyExpressions forWebhook() {
         return new PolicyExpressions(false, false, false);
     }
 
@@ -55,12 +55,12 @@ public final class PolicyExpressions {
         Declarations declarations = declarations(true);
         return switch (Compiler.compile(expression, declarations)) {
             case Compilation.Compiled compiled -> {
-                variables.put(name, PolicyTypes.ofVariable(compiled.result()));
+                variables.put(name, PolicyTypes.variableType(compiled.result()));
                 yield new PolicyExpression.Compiled(expression, compiled.program());
             }
             case Compilation other -> {
                 variables.put(name, Type.DYN);
-                yield result(expression, other, "");
+                yield toPolicyExpression(expression, other, "");
             }
         };
     }
@@ -93,10 +93,10 @@ public final class PolicyExpressions {
 
     private static PolicyExpression compile(
             String expression, Declarations declarations, String desired, List<Type> results) {
-        return result(expression, Compiler.compile(expression, declarations, results), desired);
+        return toPolicyExpression(expression, Compiler.compile(expression, declarations, results), desired);
     }
 
-    private static PolicyExpression result(String expression, Compilation compilation, String desired) {
+    private static PolicyExpression toPolicyExpression(String expression, Compilation compilation, String desired) {
         return switch (compilation) {
             case Compilation.Compiled compiled -> new PolicyExpression.Compiled(expression, compiled.program());
             case Compilation.Rejected rejected ->

@@ -19,7 +19,7 @@ public interface PolicyRequest {
     MatchedVersion requestVersion();
 
     /** Returns the equivalent resources in other versions and, for Events, other groups. */
-    List<MatchedVersion> equivalents();
+    List<MatchedVersion> equivalentVersions();
 
     /** Returns the subresource; empty for the main resource. */
     String subresource();

@@ -26,7 +26,7 @@ import tools.jackson.databind.JsonNode;
  */
 public final class PolicyTypeCheck {
 
-    private static final FieldPath VALIDATIONS = FieldPath.of("spec").child("validations");
+    private static final FieldPath VALIDATIONS_PATH = FieldPath.of("spec").child("validations");
 
     /** The type errors of one expression across all kinds. */
     public record Warning(String fieldRef, String warning) {}
@@ -58,9 +58,9 @@ public final class PolicyTypeCheck {
         List<Warning> warnings = new ArrayList<>();
         int index = 0;
         for (JsonNode validation : spec.path("validations")) {
-            FieldPath path = VALIDATIONS.index(index++);
+            FieldPath path = VALIDATIONS_PATH.index(index++);
             check(validation, "expression", path, warnings);
-            if (!text(validation, "messageExpression").isEmpty()) {
+            if (!stringField(validation, "messageExpression").isEmpty()) {
                 check(validation, "messageExpression", path, warnings);
             }
         }
@@ -70,7 +70,8 @@ public final class PolicyTypeCheck {
     private void check(JsonNode validation, String field, FieldPath path, List<Warning> warnings) {
         List<String> faults = new ArrayList<>();
         for (Kind kind : kinds) {
-            if (Compiler.infer(text(validation, field), kind.declarations) instanceof Inference.Faulty(String reason)) {
+            if (Compiler.infer(stringField(validation, field), kind.declarations)
+                    instanceof Inference.Faulty(String reason)) {
                 faults.add(format(kind.kind) + ": " + reason + "\n");
             }
         }
@@ -96,17 +97,17 @@ public final class PolicyTypeCheck {
         }
         Map<String, Type> variables = new LinkedHashMap<>();
         for (JsonNode variable : spec.path("variables")) {
-            Type type =
-                    switch (Compiler.infer(text(variable, "expression"), PolicyTypes.withVariables(names, variables))) {
-                        case Inference.Typed typed -> PolicyTypes.ofVariable(typed.type());
-                        case Inference.Faulty faulty -> Type.DYN;
-                    };
-            variables.put(text(variable, "name"), type);
+            Type type = switch (Compiler.infer(
+                    stringField(variable, "expression"), PolicyTypes.withVariables(names, variables))) {
+                case Inference.Typed typed -> PolicyTypes.variableType(typed.type());
+                case Inference.Faulty faulty -> Type.DYN;
+            };
+            variables.put(stringField(variable, "name"), type);
         }
         return PolicyTypes.withVariables(names, variables);
     }
 
-    private static String text(JsonNode from, String field) {
+    private static String stringField(JsonNode from, String field) {
         return from.path(field).asString("");
     }
 

@@ -101,17 +101,17 @@ public final class PolicyTypes {
     }
 
     /** A variable that is not a scalar or a container of scalars has a dynamic type. */
-    static Type ofVariable(Type type) {
+    static Type variableType(Type type) {
         return switch (type.kind()) {
             case BOOL, BYTES, DOUBLE, DURATION, INT, NULL, STRING, TIMESTAMP, UINT -> type;
-            case LIST -> Type.list(element(type));
-            case MAP -> Type.map(type.key() == null ? Type.DYN : ofVariable(type.key()), element(type));
+            case LIST -> Type.list(elementType(type));
+            case MAP -> Type.map(type.key() == null ? Type.DYN : variableType(type.key()), elementType(type));
             case DYN, INT_OR_STRING, DATE, OBJECT, OPTIONAL, OPAQUE, HIDDEN -> Type.DYN;
         };
     }
 
-    private static Type element(Type type) {
+    private static Type elementType(Type type) {
         Type element = type.element();
-        return element == null ? Type.DYN : ofVariable(element);
+        return element == null ? Type.DYN : variableType(element);
     }
 }

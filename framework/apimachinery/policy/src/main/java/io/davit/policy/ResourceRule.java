@@ -23,12 +23,12 @@ public record ResourceRule(
 
     static ResourceRule of(JsonNode rule) {
         return new ResourceRule(
-                strings(rule.path("operations")),
-                strings(rule.path("apiGroups")),
-                strings(rule.path("apiVersions")),
-                strings(rule.path("resources")),
+                toStringList(rule.path("operations")),
+                toStringList(rule.path("apiGroups")),
+                toStringList(rule.path("apiVersions")),
+                toStringList(rule.path("resources")),
                 rule.path("scope").asString(WILDCARD),
-                strings(rule.path("resourceNames")));
+                toStringList(rule.path("resourceNames")));
     }
 
     /** Returns whether the rule matches this operation and resource, regardless of the object's name. */
@@ -93,7 +93,7 @@ public record ResourceRule(
         return items.contains(WILDCARD) || items.contains(desired);
     }
 
-    private static List<String> strings(JsonNode list) {
+    private static List<String> toStringList(JsonNode list) {
         List<String> texts = new ArrayList<>();
         list.forEach(each -> texts.add(each.asString("")));
         return List.copyOf(texts);

@@ -45,7 +45,7 @@ public record ValidatingPolicy(
     public static ValidatingPolicy of(ObjectNode object) {
         JsonNode spec = object.path("spec");
         ParamKind params = ParamKind.of(spec.path("paramKind"));
-        PolicyExpressions expressions = PolicyExpressions.validating(params != null, true);
+        PolicyExpressions expressions = PolicyExpressions.forValidatingPolicy(params != null, true);
         Map<String, PolicyExpression> variables = compileVariables(spec, expressions);
         return new ValidatingPolicy(
                 object.path("metadata").path("name").asString(""),
@@ -53,7 +53,7 @@ public record ValidatingPolicy(
                 params,
                 spec.path("failurePolicy").asString("").equals("Ignore"),
                 variables,
-                conditions(spec, expressions),
+                compileMatchConditions(spec, expressions),
                 compileValidations(spec, expressions),
                 compileAuditAnnotations(spec, expressions));
     }
@@ -73,30 +73,31 @@ public record ValidatingPolicy(
     static Map<String, PolicyExpression> compileVariables(JsonNode spec, PolicyExpressions expressions) {
         Map<String, PolicyExpression> variables = new LinkedHashMap<>();
         for (JsonNode variable : spec.path("variables")) {
-            String name = text(variable, "name");
-            variables.put(name, expressions.compileVariable(name, text(variable, "expression")));
+            String name = stringField(variable, "name");
+            variables.put(name, expressions.compileVariable(name, stringField(variable, "expression")));
         }
         return variables;
     }
 
-    static List<PolicyExpression> conditions(JsonNode spec, PolicyExpressions expressions) {
+    static List<PolicyExpression> compileMatchConditions(JsonNode spec, PolicyExpressions expressions) {
         List<PolicyExpression> conditions = new ArrayList<>();
         spec.path("matchConditions")
-                .forEach(condition -> conditions.add(expressions.compileMatchCondition(text(condition, "expression"))));
+                .forEach(condition ->
+                        conditions.add(expressions.compileMatchCondition(stringField(condition, "expression"))));
         return conditions;
     }
 
     private static List<Validation> compileValidations(JsonNode spec, PolicyExpressions expressions) {
         List<Validation> validations = new ArrayList<>();
         for (JsonNode each : spec.path("validations")) {
-            String text = text(each, "expression");
-            String message = text(each, "messageExpression");
+            String text = stringField(each, "expression");
+            String message = stringField(each, "messageExpression");
             validations.add(new Validation(
                     expressions.compileValidation(text),
                     text,
-                    text(each, "message"),
+                    stringField(each, "message"),
                     message.isEmpty() ? null : expressions.compileMessage(message),
-                    reason(text(each, "reason"))));
+                    reason(stringField(each, "reason"))));
         }
         return validations;
     }
@@ -114,11 +115,12 @@ public record ValidatingPolicy(
         List<Annotation> annotations = new ArrayList<>();
         spec.path("auditAnnotations")
                 .forEach(each -> annotations.add(new Annotation(
-                        text(each, "key"), expressions.compileAuditAnnotation(text(each, "valueExpression")))));
+                        stringField(each, "key"),
+                        expressions.compileAuditAnnotation(stringField(each, "valueExpression")))));
         return annotations;
     }
 
-    static String text(JsonNode from, String field) {
+    static String stringField(JsonNode from, String field) {
         return from.path(field).asString("");
     }
 }

@@ -89,7 +89,7 @@ public record ValidationResults(
     private void evaluate(
             BoundPolicy<ValidatingPolicy> bound, PolicyRequest request, ParamSource params, boolean allMessages) {
         Map<String, Set<String>> values = new LinkedHashMap<>();
-        for (Invocation<ValidatingPolicy> invocation : Invocation.all(List.of(bound), request, params)) {
+        for (Invocation<ValidatingPolicy> invocation : Invocation.forRequest(List.of(bound), request, params)) {
             switch (invocation) {
                 case Invocation.Misconfigured<ValidatingPolicy>(
                         ValidatingPolicy policy,
@@ -100,7 +100,7 @@ public record ValidationResults(
                     }
                 }
                 case Invocation.Ready<ValidatingPolicy> ready -> {
-                    Verdict verdict = verdict(ready, request, allMessages);
+                    Verdict verdict = evaluateInvocation(ready, request, allMessages);
                     applyActions(ready.policy(), ready.binding(), verdict);
                     verdict.annotations()
                             .forEach(each -> values.computeIfAbsent(each.key(), key -> new LinkedHashSet<>())
@@ -112,7 +112,8 @@ public record ValidationResults(
                 annotations.add(new Annotation(bound.policy().name() + "/" + key, String.join(", ", all))));
     }
 
-    private Verdict verdict(Invocation.Ready<ValidatingPolicy> invocation, PolicyRequest request, boolean allMessages) {
+    private Verdict evaluateInvocation(
+            Invocation.Ready<ValidatingPolicy> invocation, PolicyRequest request, boolean allMessages) {
         ValidatingPolicy policy = invocation.policy();
         return switch (invocation.evaluateMatchConditions(request)) {
             case MatchConditionResult.Matched hold -> {
@@ -133,7 +134,8 @@ public record ValidationResults(
                     case "Warn" -> warnings.add(new Warning(policy.name(), binding.name(), denial.message()));
                     case "Audit" -> {
                         auditFailures.add(new Warning(policy.name(), binding.name(), denial.message()));
-                        annotations.add(new Annotation(VALIDATION_FAILURE_ANNOTATION, failure(binding, denial)));
+                        annotations.add(
+                                new Annotation(VALIDATION_FAILURE_ANNOTATION, formatAuditFailure(binding, denial)));
                     }
                     default -> throw new IllegalStateException("no such action: " + action);
                 }
@@ -146,7 +148,7 @@ public record ValidationResults(
         rejections.add(new Rejection(policy.name(), binding == null ? "" : binding.name(), explanation, reason));
     }
 
-    private static String failure(PolicyBinding binding, Denial denial) {
+    private static String formatAuditFailure(PolicyBinding binding, Denial denial) {
         ObjectNode failure = Json.object()
                 .put("message", denial.message())
                 .put("policy", binding.policyName())

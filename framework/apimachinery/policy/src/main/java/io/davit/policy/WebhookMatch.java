@@ -27,7 +27,7 @@ public record WebhookMatch(MatchConstraints matchConstraints, List<PolicyExpress
                 constraint.set(field, webhook.path(field));
             }
         }
-        PolicyExpressions expressions = PolicyExpressions.ofWebhook();
+        PolicyExpressions expressions = PolicyExpressions.forWebhook();
         List<PolicyExpression> conditions = new ArrayList<>();
         webhook.path("matchConditions")
                 .forEach(each -> conditions.add(expressions.compileMatchCondition(
@@ -36,27 +36,27 @@ public record WebhookMatch(MatchConstraints matchConstraints, List<PolicyExpress
     }
 
     /** Returns the version in which the webhook receives the request, or null if it does not match. */
-    public @Nullable MatchedVersion of(PolicyRequest request) {
+    public @Nullable MatchedVersion match(PolicyRequest request) {
         return matchConstraints.rules().isEmpty() ? null : matchConstraints.match(request);
     }
 
     /** Evaluates the match conditions. */
-    public MatchConditionResult evaluateMatchConditions(PolicyRequest request, MatchedVersion as) {
+    public MatchConditionResult evaluateMatchConditions(PolicyRequest request, MatchedVersion version) {
         return matchConditions.isEmpty()
                 ? new MatchConditionResult.Matched()
                 : MatchConditionResult.of(
                         matchConditions,
                         Map.of(),
                         new PolicyActivation(
-                                request, as, request.requestVersion().resource(), null, null));
+                                request, version, request.requestVersion().resource(), null, null));
     }
 
     /** Builds the {@code request} of an AdmissionReview. */
-    public static ObjectNode admissionRequest(PolicyRequest request, MatchedVersion as, String uid) {
+    public static ObjectNode admissionRequest(PolicyRequest request, MatchedVersion version, String uid) {
         ObjectNode review = Json.object().put("uid", uid);
-        review.setAll(PolicyActivation.admissionRequest(request, as.kind(), as.resource()));
-        review.set("object", request.object(as));
-        review.set("oldObject", request.oldObject(as));
+        review.setAll(PolicyActivation.admissionRequest(request, version.kind(), version.resource()));
+        review.set("object", request.object(version));
+        review.set("oldObject", request.oldObject(version));
         return review;
     }
 }

@@ -13,23 +13,25 @@ class PoliciesByResourceTest {
 
     /** Each policy is the list of its resources. */
     private final PoliciesByResource<String> policies = new PoliciesByResource<>(
-            List.of("pods", "*", "services,pods/status,pods", "*/scale", "secrets"), PoliciesByResourceTest::matching);
+            List.of("pods", "*", "services,pods/status,pods", "*/scale", "secrets"),
+            PoliciesByResourceTest::constraintsFor);
 
     @Test
-    void preservesOrderAcrossWildcards() {
-        assertThat(policies.of(new GroupResource("", "pods")))
+    void keepsWildcardAndExactMatchesInPolicyOrder() {
+        assertThat(policies.candidatesFor(new GroupResource("", "pods")))
                 .containsExactly("pods", "*", "services,pods/status,pods", "*/scale");
-        assertThat(policies.of(new GroupResource("", "secrets"))).containsExactly("*", "*/scale", "secrets");
-        assertThat(policies.of(new GroupResource("apps", "deployments"))).containsExactly("*", "*/scale");
+        assertThat(policies.candidatesFor(new GroupResource("", "secrets"))).containsExactly("*", "*/scale", "secrets");
+        assertThat(policies.candidatesFor(new GroupResource("apps", "deployments")))
+                .containsExactly("*", "*/scale");
     }
 
     @Test
     void returnsNoPoliciesForExemptResources() {
-        assertThat(policies.of(new GroupResource("authentication.k8s.io", "tokenreviews")))
+        assertThat(policies.candidatesFor(new GroupResource("authentication.k8s.io", "tokenreviews")))
                 .isEmpty();
     }
 
-    private static MatchConstraints matching(String resources) {
+    private static MatchConstraints constraintsFor(String resources) {
         ObjectNode match = Json.object();
         ArrayNode list = match.putArray("resourceRules").addObject().putArray("resources");
         List.of(resources.split(",")).forEach(list::add);

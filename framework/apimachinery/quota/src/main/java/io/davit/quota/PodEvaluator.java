@@ -92,7 +92,7 @@ final class PodEvaluator implements QuotaEvaluator {
 
     /** Containers need not specify resources if the pod has pod-level resources. */
     @Override
-    public String missingRequirements(Set<String> counted, ObjectNode pod) {
+    public String missingRequirements(Set<String> quotaResources, ObjectNode pod) {
         JsonNode spec = pod.path("spec");
         if (spec.path("resources").path("requests").size()
                         + spec.path("resources").path("limits").size()
@@ -107,7 +107,7 @@ final class PodEvaluator implements QuotaEvaluator {
                                     ResourceList.of(resources.path("requests")),
                                     ResourceList.of(resources.path("limits")))
                             .names();
-                    counted.stream()
+                    quotaResources.stream()
                             .filter(REQUIRED_RESOURCES::contains)
                             .filter(resource -> !stated.contains(resource))
                             .forEach(resource -> containers

@@ -59,8 +59,8 @@ final class PvcEvaluator implements QuotaEvaluator {
             return usage;
         }
         Quantity allocated =
-                ResourceList.of(claim.path("status").path("allocatedResources")).of("storage");
-        Quantity storage = roundUpToBytes(resources.of("storage").max(allocated));
+                ResourceList.of(claim.path("status").path("allocatedResources")).get("storage");
+        Quantity storage = roundUpToBytes(resources.get("storage").max(allocated));
         usage = usage.plus(ResourceList.of(STORAGE, storage));
         return storageClass.isEmpty()
                 ? usage

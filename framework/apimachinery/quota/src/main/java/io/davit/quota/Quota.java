@@ -54,10 +54,10 @@ public record Quota(String name, ResourceList hard, ResourceList used, List<Json
     }
 
     /** Returns the resources whose limits the additional usage would exceed. */
-    public Set<String> exceededBy(ResourceList delta) {
+    public Set<String> resourcesExceededBy(ResourceList delta) {
         ResourceList after = used.plus(delta);
         return delta.names().stream()
-                .filter(resource -> after.of(resource).compareTo(hard.of(resource)) > 0)
+                .filter(resource -> after.get(resource).compareTo(hard.get(resource)) > 0)
                 .collect(Collectors.toCollection(TreeSet::new));
     }
 }

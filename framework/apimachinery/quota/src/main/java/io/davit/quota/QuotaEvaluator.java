@@ -32,7 +32,7 @@ public interface QuotaEvaluator {
      * Returns the requests and limits that a quota requires but the object omits, such as {@code cpu for: a,b; memory
      * for: a}, or an empty string.
      */
-    default String missingRequirements(Set<String> counted, ObjectNode object) {
+    default String missingRequirements(Set<String> quotaResources, ObjectNode object) {
         return "";
     }
 

@@ -18,7 +18,7 @@ public final class ResourceList {
 
     private static final List<String> POD_LEVEL_RESOURCES = List.of("cpu", "memory", "hugepages-");
 
-    private final Map<String, Quantity> byResource = new TreeMap<>();
+    private final Map<String, Quantity> quantities = new TreeMap<>();
 
     private ResourceList() {}
 
@@ -30,14 +30,14 @@ public final class ResourceList {
     public static ResourceList of(JsonNode list) {
         ResourceList resourceList = new ResourceList();
         list.properties()
-                .forEach(e -> resourceList.byResource.put(
+                .forEach(e -> resourceList.quantities.put(
                         e.getKey(), Quantity.parse(e.getValue().asString("0"))));
         return resourceList;
     }
 
     public static ResourceList of(Map<String, Quantity> byResource) {
         ResourceList resourceList = new ResourceList();
-        resourceList.byResource.putAll(byResource);
+        resourceList.quantities.putAll(byResource);
         return resourceList;
     }
 
@@ -48,7 +48,7 @@ public final class ResourceList {
     /** Returns the same amount for each of the resources. */
     public static ResourceList ofEach(List<String> resources, long amount) {
         ResourceList resourceList = new ResourceList();
-        resources.forEach(resource -> resourceList.byResource.put(resource, Quantity.of(amount)));
+        resources.forEach(resource -> resourceList.quantities.put(resource, Quantity.of(amount)));
         return resourceList;
     }
 
@@ -77,52 +77,52 @@ public final class ResourceList {
             }
         }
         total.mergeMax(before);
-        of(spec.path("resources").path(field)).byResource.forEach((resource, amount) -> {
+        of(spec.path("resources").path(field)).quantities.forEach((resource, amount) -> {
             if (POD_LEVEL_RESOURCES.stream().anyMatch(resource::startsWith)) {
-                total.byResource.put(resource, amount);
+                total.quantities.put(resource, amount);
             }
         });
         return total;
     }
 
     public boolean has(String resource) {
-        return byResource.containsKey(resource);
+        return quantities.containsKey(resource);
     }
 
     /** Returns the quantity of a resource; zero if absent. */
-    public Quantity of(String resource) {
-        return byResource.getOrDefault(resource, Quantity.ZERO);
+    public Quantity get(String resource) {
+        return quantities.getOrDefault(resource, Quantity.ZERO);
     }
 
     public void forEach(BiConsumer<String, Quantity> action) {
-        byResource.forEach(action);
+        quantities.forEach(action);
     }
 
     public Set<String> names() {
-        return Collections.unmodifiableSet(byResource.keySet());
+        return Collections.unmodifiableSet(quantities.keySet());
     }
 
     public boolean isEmpty() {
-        return byResource.isEmpty();
+        return quantities.isEmpty();
     }
 
     public ResourceList plus(ResourceList others) {
-        ResourceList sum = of(byResource);
+        ResourceList sum = of(quantities);
         sum.add(others);
         return sum;
     }
 
     public ResourceList minus(ResourceList others) {
-        ResourceList difference = of(byResource);
+        ResourceList difference = of(quantities);
         others.forEach((resource, amount) ->
-                difference.byResource.put(resource, of(resource).minus(amount)));
+                difference.quantities.put(resource, get(resource).minus(amount)));
         return difference;
     }
 
     /** Returns the increase over the earlier quantities; zero for those that did not increase. */
     public ResourceList increaseOver(ResourceList before) {
         ResourceList growth = minus(before);
-        growth.byResource.replaceAll((resource, amount) -> amount.max(Quantity.ZERO));
+        growth.quantities.replaceAll((resource, amount) -> amount.max(Quantity.ZERO));
         return growth;
     }
 
@@ -143,33 +143,33 @@ public final class ResourceList {
     /** Serializes the quantities as a {@code ResourceList}. */
     public ObjectNode toJson() {
         ObjectNode list = Json.object();
-        byResource.forEach((resource, amount) -> list.put(resource, amount.toString()));
+        quantities.forEach((resource, amount) -> list.put(resource, amount.toString()));
         return list;
     }
 
     /** Returns the form used in messages, such as {@code cpu=1,memory=1Gi}. */
     @Override
     public String toString() {
-        return byResource.entrySet().stream()
+        return quantities.entrySet().stream()
                 .map(each -> each.getKey() + "=" + each.getValue())
                 .collect(Collectors.joining(","));
     }
 
     private ResourceList filter(BiPredicate<String, Quantity> predicate) {
         ResourceList retained = new ResourceList();
-        byResource.forEach((resource, amount) -> {
+        quantities.forEach((resource, amount) -> {
             if (predicate.test(resource, amount)) {
-                retained.byResource.put(resource, amount);
+                retained.quantities.put(resource, amount);
             }
         });
         return retained;
     }
 
     private void add(ResourceList others) {
-        others.byResource.forEach((resource, amount) -> byResource.merge(resource, amount, Quantity::plus));
+        others.quantities.forEach((resource, amount) -> quantities.merge(resource, amount, Quantity::plus));
     }
 
     private void mergeMax(ResourceList others) {
-        others.byResource.forEach((resource, amount) -> byResource.merge(resource, amount, Quantity::max));
+        others.quantities.forEach((resource, amount) -> quantities.merge(resource, amount, Quantity::max));
     }
 }

@@ -54,7 +54,7 @@ class QuotaEvaluatorTest {
     }
 
     @Test
-    void podLevelResourcesSatisfyTheRequirement() {
+    void podLevelRequestsMakeContainerRequestsOptional() {
         ObjectNode pod = object("""
                 {"spec": {"resources": {"requests": {"cpu": "1"}}, "containers": [{"name": "b"}]}}""");
 
@@ -121,7 +121,7 @@ class QuotaEvaluatorTest {
     }
 
     @Test
-    void countsOtherObjectsByResource() {
+    void chargesObjectCountQuotaExceptForEvents() {
         assertThat(evaluator("example.com", "things").usage(Json.object())).hasToString("count/things.example.com=1");
         assertThat(evaluator("", "secrets").usage(Json.object())).hasToString("count/secrets=1,secrets=1");
         assertThat(evaluator("", "events").usage(Json.object()).isEmpty()).isTrue();

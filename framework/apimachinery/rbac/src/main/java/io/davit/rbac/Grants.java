@@ -45,13 +45,13 @@ final class Grants {
     }
 
     /** Replaces a binding such that subjects in both versions never lose the role. */
-    void replace(@Nullable Binding before, @Nullable Binding now) {
+    void replace(@Nullable Binding before, @Nullable Binding replacement) {
         Set<SubjectKey> holders = new HashSet<>();
-        if (now != null) {
-            for (Subject subject : now.subjects()) {
+        if (replacement != null) {
+            for (Subject subject : replacement.subjects()) {
                 SubjectKey holder = SubjectKey.of(subject);
                 holders.add(holder);
-                replace(holder, now.name(), new Grant(now, subject));
+                replace(holder, replacement.name(), new Grant(replacement, subject));
             }
         }
         if (before != null) {
@@ -64,12 +64,12 @@ final class Grants {
         }
     }
 
-    private void replace(SubjectKey holder, String binding, @Nullable Grant now) {
+    private void replace(SubjectKey holder, String binding, @Nullable Grant replacement) {
         (holder.group ? byGroup : byUser).compute(holder.name, (name, existing) -> {
             List<Grant> next = new ArrayList<>(existing == null ? List.of() : existing);
             next.removeIf(grant -> grant.binding().name().equals(binding));
-            if (now != null) {
-                next.add(now);
+            if (replacement != null) {
+                next.add(replacement);
             }
             return next.isEmpty() ? null : List.copyOf(next);
         });

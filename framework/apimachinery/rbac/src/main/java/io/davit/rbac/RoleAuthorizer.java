@@ -41,17 +41,17 @@ public final class RoleAuthorizer implements Authorizer {
 
     /** Adds or updates a binding. */
     public synchronized void binding(Binding binding) {
-        replace(binding.namespace(), binding.name(), binding);
+        replaceBinding(binding.namespace(), binding.name(), binding);
     }
 
     public synchronized void withoutBinding(String namespace, String name) {
-        replace(namespace, name, null);
+        replaceBinding(namespace, name, null);
     }
 
-    private void replace(String namespace, String name, @Nullable Binding now) {
+    private void replaceBinding(String namespace, String name, @Nullable Binding replacement) {
         Map<String, Binding> existing = bindings.computeIfAbsent(namespace, any -> new ConcurrentHashMap<>());
-        Binding before = now == null ? existing.remove(name) : existing.put(name, now);
-        grants.computeIfAbsent(namespace, any -> new Grants()).replace(before, now);
+        Binding before = replacement == null ? existing.remove(name) : existing.put(name, replacement);
+        grants.computeIfAbsent(namespace, any -> new Grants()).replace(before, replacement);
         if (existing.isEmpty()) {
             bindings.remove(namespace);
             grants.remove(namespace);
@@ -63,10 +63,10 @@ public final class RoleAuthorizer implements Authorizer {
         if (isAdministrator(user)) {
             return WITHOUT_A_RULE;
         }
-        Grant grant = find(ALL_NAMESPACES, user, action);
+        Grant grant = findGrant(ALL_NAMESPACES, user, action);
         String namespace = action instanceof Action.OnResource on ? on.namespace() : ALL_NAMESPACES;
         if (grant == null && !namespace.isEmpty()) {
-            grant = find(namespace, user, action);
+            grant = findGrant(namespace, user, action);
         }
         if (grant != null) {
             return grant.decision();
@@ -85,7 +85,7 @@ public final class RoleAuthorizer implements Authorizer {
         return user.groups().contains(ADMINISTRATORS);
     }
 
-    private @Nullable Grant find(String namespace, User user, Action action) {
+    private @Nullable Grant findGrant(String namespace, User user, Action action) {
         Grants existing = grants.get(namespace);
         return existing == null
                 ? null

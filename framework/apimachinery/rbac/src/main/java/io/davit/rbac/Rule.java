@@ -30,11 +30,11 @@ public record Rule(
     /** Parses a {@code PolicyRule}. */
     public static Rule of(JsonNode rule) {
         return new Rule(
-                strings(rule.path("verbs")),
-                strings(rule.path("apiGroups")),
-                strings(rule.path("resources")),
-                strings(rule.path("resourceNames")),
-                strings(rule.path("nonResourceURLs")));
+                toStringList(rule.path("verbs")),
+                toStringList(rule.path("apiGroups")),
+                toStringList(rule.path("resources")),
+                toStringList(rule.path("resourceNames")),
+                toStringList(rule.path("nonResourceURLs")));
     }
 
     /** Returns the narrowest rule that allows an action. */
@@ -58,7 +58,7 @@ public record Rule(
         return all;
     }
 
-    static List<String> strings(JsonNode list) {
+    static List<String> toStringList(JsonNode list) {
         List<String> texts = new ArrayList<>();
         list.forEach(item -> texts.add(item.asString("")));
         return texts;

@@ -34,7 +34,7 @@ class RightsTest {
 
     @Test
     void allowsGrantingHeldPermissions() {
-        assertThat(rejection(
+        assertThat(rejectionMessage(
                         rule("get", "", "configmaps", ""),
                         rule("list", "", "configmaps", "one"),
                         rule("fly", "apps", "deployments/scale", ""),
@@ -45,7 +45,7 @@ class RightsTest {
 
     @Test
     void listsMissingPermissionsPerVerb() {
-        assertThat(rejection(
+        assertThat(rejectionMessage(
                         rule("watch,get,list", "", "pods,configmaps", ""),
                         rule("get", "", "secrets", "yours,mine"),
                         rule("get", "apps", "deployments", ""),
@@ -60,7 +60,7 @@ class RightsTest {
 
     @Test
     void aNamedPermissionDoesNotCoverAllObjects() {
-        assertThat(rejection(rule("get", "", "secrets", "")))
+        assertThat(rejectionMessage(rule("get", "", "secrets", "")))
                 .isEqualTo(REJECTION_PREFIX + "{APIGroups:[\"\"], Resources:[\"secrets\"], Verbs:[\"get\"]}");
     }
 
@@ -69,10 +69,11 @@ class RightsTest {
         String many =
                 String.join(",", IntStream.range(0, 1000).mapToObj(i -> "r" + i).toList());
 
-        assertThat(rejection(rule(many, many, many, many))).startsWith(REJECTION_PREFIX + "rules with more than 20000");
+        assertThat(rejectionMessage(rule(many, many, many, many)))
+                .startsWith(REJECTION_PREFIX + "rules with more than 20000");
     }
 
-    private String rejection(Rule... desired) {
+    private String rejectionMessage(Rule... desired) {
         return permissions.refusalToGrant(ALICE, List.of(desired));
     }
 

@@ -114,23 +114,25 @@ class RoleAuthorizerTest {
     }
 
     @Test
-    void reportsTheReason() {
-        assertThat(authorizer.decide(user("sa:lab:far"), get("secrets", "key")).reason())
+    void theDecisionReasonNamesTheBindingAndRole() {
+        assertThat(authorizer
+                        .decide(user("sa:lab:far"), getAction("secrets", "key"))
+                        .reason())
                 .isEqualTo(
                         "RBAC: allowed by RoleBinding \"d/shop\" of Role \"one-secret\" to ServiceAccount \"far/lab\"");
         assertThat(authorizer
                         .decide(user("olaf:ops"), new Action.OnResource("get", "batch", "jobs", "", "", ""))
                         .reason())
                 .isEqualTo("RBAC: allowed by ClusterRoleBinding \"b\" of ClusterRole \"scaler\" to Group \"ops\"");
-        assertThat(authorizer.decide(user("vera"), get("secrets", "key")).reason())
+        assertThat(authorizer.decide(user("vera"), getAction("secrets", "key")).reason())
                 .isEmpty();
-        assertThat(authorizer.decide(user("dora"), get("secrets", "key")).reason())
+        assertThat(authorizer.decide(user("dora"), getAction("secrets", "key")).reason())
                 .isEqualTo("RBAC: role.rbac.authorization.k8s.io \"gone\" not found");
     }
 
     @Test
     void deniesWithUpstreamsMessage() {
-        assertThatThrownBy(() -> authorizer.require(user("jane"), get("secrets", "key")))
+        assertThatThrownBy(() -> authorizer.require(user("jane"), getAction("secrets", "key")))
                 .hasMessage("secrets \"key\" is forbidden: User \"jane\" cannot get resource \"secrets\" in API group"
                         + " \"\" in the namespace \"shop\"");
         assertThatThrownBy(() -> authorizer.require(
@@ -144,7 +146,7 @@ class RoleAuthorizerTest {
 
     @Test
     void reflectsRoleChanges() {
-        Action action = get("pods", "p");
+        Action action = getAction("pods", "p");
         Binding binding = Binding.of(objects(BINDINGS).get(2));
         assertThat(authorizer.decide(user("jane"), action).allowed()).isTrue();
 
@@ -164,7 +166,7 @@ class RoleAuthorizerTest {
 
     @Test
     void aServiceAccountIsAlsoAUser() {
-        Action action = get("secrets", "key");
+        Action action = getAction("secrets", "key");
         Binding binding = Binding.of(objects(BINDINGS).get(3));
         authorizer.binding(
                 new Binding("shop", "d", binding.role(), List.of(new Subject.Person("system:serviceaccount:lab:far"))));
@@ -177,7 +179,7 @@ class RoleAuthorizerTest {
 
     @Test
     void evaluatesOnlyTheUsersBindings() {
-        Action action = get("pods", "p");
+        Action action = getAction("pods", "p");
         long few = measureDenialNanos(action);
         for (int i = 0; i < 10_000; i++) {
             Subject subject = new Subject.Person("user-" + i);
@@ -204,7 +206,7 @@ class RoleAuthorizerTest {
         return best;
     }
 
-    private static Action get(String resource, String name) {
+    private static Action getAction(String resource, String name) {
         return new Action.OnResource("get", "", resource, "", "shop", name);
     }
 

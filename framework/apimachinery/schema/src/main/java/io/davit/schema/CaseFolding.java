@@ -53,7 +53,7 @@ final class CaseFolding {
                 case '(' -> openGroup();
                 case ')' -> {
                     ignoresCase = groups.isEmpty() ? ignoresCase : groups.pop();
-                    copy(position + 1);
+                    copyUpTo(position + 1);
                 }
                 case '[' -> copyCharacterClass();
                 default -> {
@@ -89,30 +89,30 @@ final class CaseFolding {
             end++;
         }
         ignoresCase = ignores;
-        copy(end);
+        copyUpTo(end);
     }
 
     private void copyCharacterClass() {
         StringBuilder others = new StringBuilder();
-        copy(pattern.startsWith("[^", position) ? position + 2 : position + 1);
+        copyUpTo(pattern.startsWith("[^", position) ? position + 2 : position + 1);
         boolean first = true;
         while (position < pattern.length() && (first || pattern.charAt(position) != ']')) {
             first = false;
             int classEnd = pattern.startsWith("[:", position) ? pattern.indexOf(":]", position) : NONE;
             if (classEnd != NONE) {
-                copy(classEnd + 2);
+                copyUpTo(classEnd + 2);
                 continue;
             }
             int from = copyCharacter();
             int to = from;
             if (from != NONE && pattern.startsWith("-", position) && !pattern.startsWith("-]", position)) {
-                copy(position + 1);
+                copyUpTo(position + 1);
                 to = copyCharacter();
             }
             others.append(from == NONE || to == NONE ? "" : caseVariants(from, to));
         }
         out.append(others);
-        copy(position + 1);
+        copyUpTo(position + 1);
     }
 
     /**
@@ -126,12 +126,12 @@ final class CaseFolding {
         }
         if (pattern.charAt(position) != '\\') {
             int letter = pattern.codePointAt(position);
-            copy(position + Character.charCount(letter));
+            copyUpTo(position + Character.charCount(letter));
             return letter;
         }
         int quoted = pattern.startsWith("\\Q", position) ? pattern.indexOf("\\E", position) : NONE;
         int end = pattern.startsWith("\\x{", position) ? pattern.indexOf('}', position) : NONE;
-        copy(quoted != NONE ? quoted + 2 : end != NONE ? end + 1 : position + 2);
+        copyUpTo(quoted != NONE ? quoted + 2 : end != NONE ? end + 1 : position + 2);
         try {
             return end == NONE ? NONE : Integer.parseInt(pattern, start + 3, end, 16);
         } catch (NumberFormatException e) {
@@ -162,7 +162,7 @@ final class CaseFolding {
         return written.toString();
     }
 
-    private void copy(int end) {
+    private void copyUpTo(int end) {
         int last = Math.min(end, pattern.length());
         out.append(pattern, position, last);
         position = last;

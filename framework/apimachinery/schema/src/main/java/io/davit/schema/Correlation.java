@@ -17,15 +17,15 @@ import tools.jackson.databind.node.ObjectNode;
 public final class Correlation {
 
     private final JsonNode value;
-    private final JsonNode old;
+    private final JsonNode oldValue;
     private final Schema schema;
     private final Map<Object, Correlation> children = new HashMap<>();
     private @Nullable OldElements elements;
     private @Nullable Boolean unchanged;
 
-    private Correlation(JsonNode value, JsonNode old, Schema schema) {
+    private Correlation(JsonNode value, JsonNode oldValue, Schema schema) {
         this.value = value;
-        this.old = old;
+        this.oldValue = oldValue;
         this.schema = schema;
     }
 
@@ -35,7 +35,7 @@ public final class Correlation {
 
     /** Returns the correlation for a declared field that both objects have; otherwise null. */
     public @Nullable Correlation key(String name) {
-        if (!(value instanceof ObjectNode map) || !(old instanceof ObjectNode before)) {
+        if (!(value instanceof ObjectNode map) || !(oldValue instanceof ObjectNode before)) {
             return null;
         }
         JsonNode now = map.get(name);
@@ -52,7 +52,7 @@ public final class Correlation {
         Schema items = schema.items();
         if (items == null
                 || !(value instanceof ArrayNode list)
-                || !(old instanceof ArrayNode)
+                || !(oldValue instanceof ArrayNode)
                 || index >= list.size()) {
             return null;
         }
@@ -69,20 +69,20 @@ public final class Correlation {
     public boolean isUnchanged() {
         Boolean cached = unchanged;
         if (cached == null) {
-            cached = compare();
+            cached = computeUnchanged();
             unchanged = cached;
         }
         return cached;
     }
 
-    private boolean compare() {
-        if (value instanceof ArrayNode list && old instanceof ArrayNode before) {
+    private boolean computeUnchanged() {
+        if (value instanceof ArrayNode list && oldValue instanceof ArrayNode before) {
             return list.size() == before.size() && sameElements(list, before);
         }
-        if (value instanceof ObjectNode map && old instanceof ObjectNode before) {
+        if (value instanceof ObjectNode map && oldValue instanceof ObjectNode before) {
             return map.size() == before.size() && sameMembers(map);
         }
-        return Json.same(value, old);
+        return Json.same(value, oldValue);
     }
 
     private boolean sameElements(ArrayNode list, ArrayNode before) {
@@ -113,7 +113,7 @@ public final class Correlation {
     private OldElements elements() {
         OldElements cached = elements;
         if (cached == null) {
-            cached = OldElements.of(old, schema);
+            cached = OldElements.of(oldValue, schema);
             elements = cached;
         }
         return cached;

@@ -37,7 +37,7 @@ final class ListRules {
         } else if (value instanceof ArrayNode list) {
             switch (schema.listType()) {
                 case SET -> reportDuplicates(path, list, each -> each, errors);
-                case MAP -> reportDuplicates(path, list, each -> keys(each, schema.listMapKeys()), errors);
+                case MAP -> reportDuplicates(path, list, each -> keyFields(each, schema.listMapKeys()), errors);
                 case ATOMIC -> {}
             }
             for (int i = 0; i < list.size(); i++) {
@@ -47,15 +47,15 @@ final class ListRules {
     }
 
     private interface Identity {
-        JsonNode of(JsonNode element);
+        JsonNode identityOf(JsonNode element);
     }
 
     private static void reportDuplicates(FieldPath path, ArrayNode list, Identity identity, FieldErrors errors) {
         Set<String> seen = new HashSet<>();
         Set<String> reported = new HashSet<>();
         for (int i = 0; i < list.size(); i++) {
-            JsonNode value = identity.of(list.get(i));
-            String key = key(value);
+            JsonNode value = identity.identityOf(list.get(i));
+            String key = canonicalKey(value);
             if (!seen.add(key) && reported.add(key)) {
                 errors.duplicate(path.index(i), value);
             }
@@ -63,7 +63,7 @@ final class ListRules {
     }
 
     /** Returns an element's key fields as an object. A non-object element is its own key. */
-    private static JsonNode keys(JsonNode element, List<String> names) {
+    private static JsonNode keyFields(JsonNode element, List<String> names) {
         if (!element.isObject()) {
             return element;
         }
@@ -81,11 +81,11 @@ final class ListRules {
      * Returns a canonical string for a value, independent of member order. Strings are comparable, so hash sets stay
      * fast even with crafted collisions.
      */
-    private static String key(JsonNode value) {
+    private static String canonicalKey(JsonNode value) {
         return switch (value) {
             case ObjectNode map -> {
                 Map<String, String> members = new TreeMap<>();
-                map.forEachEntry((name, member) -> members.put(name, key(member)));
+                map.forEachEntry((name, member) -> members.put(name, canonicalKey(member)));
                 StringBuilder text = new StringBuilder("{");
                 members.forEach((name, member) ->
                         text.append(Json.quote(name)).append(':').append(member).append(','));
@@ -93,7 +93,7 @@ final class ListRules {
             }
             case ArrayNode list -> {
                 StringBuilder text = new StringBuilder("[");
-                list.forEach(each -> text.append(key(each)).append(','));
+                list.forEach(each -> text.append(canonicalKey(each)).append(','));
                 yield text.append(']').toString();
             }
             default ->

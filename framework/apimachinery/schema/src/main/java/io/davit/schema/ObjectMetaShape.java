@@ -19,49 +19,49 @@ final class ObjectMetaShape {
     private static final int ANNOTATIONS_MAX_BYTES = 256 * 1024;
 
     private enum FieldType {
-        TEXT,
+        STRING,
         NUMBER,
         BOOLEAN,
-        TEXTS,
-        TEXT_MAP,
-        OWNERS,
-        MANAGERS,
+        STRING_LIST,
+        STRING_MAP,
+        OWNER_REFERENCES,
+        MANAGED_FIELDS,
         ANY
     }
 
     private static final Map<String, FieldType> OWNER_REFERENCE_FIELDS = Map.of(
-            "apiVersion", FieldType.TEXT,
-            "kind", FieldType.TEXT,
-            "name", FieldType.TEXT,
-            "uid", FieldType.TEXT,
+            "apiVersion", FieldType.STRING,
+            "kind", FieldType.STRING,
+            "name", FieldType.STRING,
+            "uid", FieldType.STRING,
             "controller", FieldType.BOOLEAN,
             "blockOwnerDeletion", FieldType.BOOLEAN);
 
     private static final Map<String, FieldType> MANAGED_FIELDS_ENTRY_FIELDS = Map.of(
-            "manager", FieldType.TEXT,
-            "operation", FieldType.TEXT,
-            "apiVersion", FieldType.TEXT,
-            "time", FieldType.TEXT,
-            "fieldsType", FieldType.TEXT,
+            "manager", FieldType.STRING,
+            "operation", FieldType.STRING,
+            "apiVersion", FieldType.STRING,
+            "time", FieldType.STRING,
+            "fieldsType", FieldType.STRING,
             "fieldsV1", FieldType.ANY,
-            "subresource", FieldType.TEXT);
+            "subresource", FieldType.STRING);
 
     private static final Map<String, FieldType> FIELDS = Map.ofEntries(
-            Map.entry("name", FieldType.TEXT),
-            Map.entry("generateName", FieldType.TEXT),
-            Map.entry("namespace", FieldType.TEXT),
-            Map.entry("selfLink", FieldType.TEXT),
-            Map.entry("uid", FieldType.TEXT),
-            Map.entry("resourceVersion", FieldType.TEXT),
+            Map.entry("name", FieldType.STRING),
+            Map.entry("generateName", FieldType.STRING),
+            Map.entry("namespace", FieldType.STRING),
+            Map.entry("selfLink", FieldType.STRING),
+            Map.entry("uid", FieldType.STRING),
+            Map.entry("resourceVersion", FieldType.STRING),
             Map.entry("generation", FieldType.NUMBER),
-            Map.entry("creationTimestamp", FieldType.TEXT),
-            Map.entry("deletionTimestamp", FieldType.TEXT),
+            Map.entry("creationTimestamp", FieldType.STRING),
+            Map.entry("deletionTimestamp", FieldType.STRING),
             Map.entry("deletionGracePeriodSeconds", FieldType.NUMBER),
-            Map.entry("labels", FieldType.TEXT_MAP),
-            Map.entry("annotations", FieldType.TEXT_MAP),
-            Map.entry("ownerReferences", FieldType.OWNERS),
-            Map.entry("finalizers", FieldType.TEXTS),
-            Map.entry("managedFields", FieldType.MANAGERS));
+            Map.entry("labels", FieldType.STRING_MAP),
+            Map.entry("annotations", FieldType.STRING_MAP),
+            Map.entry("ownerReferences", FieldType.OWNER_REFERENCES),
+            Map.entry("finalizers", FieldType.STRING_LIST),
+            Map.entry("managedFields", FieldType.MANAGED_FIELDS));
 
     private ObjectMetaShape() {}
 
@@ -145,7 +145,8 @@ final class ObjectMetaShape {
 
     /** Returns the first non-string element of a string list or map. */
     private static JsonNode firstNonString(JsonNode value, FieldType shape) {
-        boolean elements = shape == FieldType.TEXTS ? value.isArray() : shape == FieldType.TEXT_MAP && value.isObject();
+        boolean elements =
+                shape == FieldType.STRING_LIST ? value.isArray() : shape == FieldType.STRING_MAP && value.isObject();
         return elements
                 ? value.valueStream()
                         .filter(each -> !each.isString())
@@ -157,13 +158,14 @@ final class ObjectMetaShape {
     private static boolean coerceValue(
             JsonNode value, FieldType shape, List<String> dropped, String path, Consumer<String> onTypeError) {
         return switch (shape) {
-            case TEXT -> value.isString();
+            case STRING -> value.isString();
             case NUMBER -> value.isIntegralNumber();
             case BOOLEAN -> value.isBoolean();
-            case TEXTS -> value.isArray() && value.valueStream().allMatch(JsonNode::isString);
-            case TEXT_MAP -> value.isObject() && value.valueStream().allMatch(JsonNode::isString);
-            case OWNERS -> coerceList(value, OWNER_REFERENCE_FIELDS, "OwnerReference", dropped, path, onTypeError);
-            case MANAGERS ->
+            case STRING_LIST -> value.isArray() && value.valueStream().allMatch(JsonNode::isString);
+            case STRING_MAP -> value.isObject() && value.valueStream().allMatch(JsonNode::isString);
+            case OWNER_REFERENCES ->
+                coerceList(value, OWNER_REFERENCE_FIELDS, "OwnerReference", dropped, path, onTypeError);
+            case MANAGED_FIELDS ->
                 coerceList(value, MANAGED_FIELDS_ENTRY_FIELDS, "ManagedFieldsEntry", dropped, path, onTypeError);
             case ANY -> true;
         };
@@ -200,11 +202,11 @@ final class ObjectMetaShape {
 
     private static String goType(FieldType shape) {
         return switch (shape) {
-            case TEXT, TEXTS, TEXT_MAP -> "string";
+            case STRING, STRING_LIST, STRING_MAP -> "string";
             case NUMBER -> "int64";
             case BOOLEAN -> "bool";
-            case OWNERS -> "[]v1.OwnerReference";
-            case MANAGERS -> "[]v1.ManagedFieldsEntry";
+            case OWNER_REFERENCES -> "[]v1.OwnerReference";
+            case MANAGED_FIELDS -> "[]v1.ManagedFieldsEntry";
             case ANY -> "v1.FieldsV1";
         };
     }

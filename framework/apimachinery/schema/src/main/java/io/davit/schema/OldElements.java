@@ -24,7 +24,7 @@ public final class OldElements {
         OldElements all = new OldElements(map ? list.listMapKeys() : List.of());
         if (map && old instanceof ArrayNode before) {
             for (JsonNode each : before) {
-                String key = all.key(each);
+                String key = all.keyOf(each);
                 if (key != null) {
                     all.elements.putIfAbsent(key, each);
                 }
@@ -35,11 +35,11 @@ public final class OldElements {
 
     /** Returns the old element with the same keys; null if there is none, or if the element lacks keys. */
     public @Nullable JsonNode like(JsonNode element) {
-        String key = elements.isEmpty() ? null : key(element);
+        String key = elements.isEmpty() ? null : keyOf(element);
         return key == null ? null : elements.get(key);
     }
 
-    private @Nullable String key(JsonNode element) {
+    private @Nullable String keyOf(JsonNode element) {
         StringBuilder values = new StringBuilder();
         for (String name : keys) {
             JsonNode value = element.path(name);

@@ -29,20 +29,21 @@ final class SchemaReader {
                 .type(json.path("type").asString(""))
                 .format(json.path("format").asString(""))
                 .description(json.path("description").asString(""))
-                .nullable(flag(json, "nullable"))
-                .required(strings(json.path("required")))
-                .properties(properties(json.path("properties"), parts))
+                .nullable(booleanField(json, "nullable"))
+                .required(readStrings(json.path("required")))
+                .properties(readProperties(json.path("properties"), parts))
                 .enumeration(List.copyOf(json.path("enum").values()))
-                .listType(listType(json.path(EXTENSION_PREFIX + "list-type").asString("")))
-                .listMapKeys(List.copyOf(strings(json.path(EXTENSION_PREFIX + "list-map-keys"))))
+                .listType(
+                        parseListType(json.path(EXTENSION_PREFIX + "list-type").asString("")))
+                .listMapKeys(List.copyOf(readStrings(json.path(EXTENSION_PREFIX + "list-map-keys"))))
                 .atomicMap(json.path(EXTENSION_PREFIX + "map-type").asString("").equals("atomic"))
-                .intOrString(flag(json, EXTENSION_PREFIX + "int-or-string"))
-                .preservesUnknownFields(flag(json, EXTENSION_PREFIX + "preserve-unknown-fields"))
-                .embeddedResource(flag(json, EXTENSION_PREFIX + "embedded-resource"))
-                .constraints(constraints(json))
-                .allOf(schemas(json.path("allOf")))
-                .anyOf(schemas(json.path("anyOf")))
-                .oneOf(schemas(json.path("oneOf")));
+                .intOrString(booleanField(json, EXTENSION_PREFIX + "int-or-string"))
+                .preservesUnknownFields(booleanField(json, EXTENSION_PREFIX + "preserve-unknown-fields"))
+                .embeddedResource(booleanField(json, EXTENSION_PREFIX + "embedded-resource"))
+                .constraints(readConstraints(json))
+                .allOf(readSchemas(json.path("allOf")))
+                .anyOf(readSchemas(json.path("anyOf")))
+                .oneOf(readSchemas(json.path("oneOf")));
         JsonNode value = json.get("default");
         if (value != null && !value.isNull()) {
             schema.defaultValue(value);
@@ -62,26 +63,26 @@ final class SchemaReader {
         return schema.build();
     }
 
-    private static Constraints constraints(ObjectNode json) {
+    private static Constraints readConstraints(ObjectNode json) {
         String pattern = json.path("pattern").asString("");
         Constraints read = new Constraints(
-                number(json, "minimum"),
-                flag(json, "exclusiveMinimum"),
-                number(json, "maximum"),
-                flag(json, "exclusiveMaximum"),
-                number(json, "multipleOf"),
-                count(json, "minLength"),
-                count(json, "maxLength"),
+                doubleField(json, "minimum"),
+                booleanField(json, "exclusiveMinimum"),
+                doubleField(json, "maximum"),
+                booleanField(json, "exclusiveMaximum"),
+                doubleField(json, "multipleOf"),
+                longField(json, "minLength"),
+                longField(json, "maxLength"),
                 pattern.isEmpty() ? null : new TextPattern(pattern),
-                count(json, "minItems"),
-                count(json, "maxItems"),
-                flag(json, "uniqueItems"),
-                count(json, "minProperties"),
-                count(json, "maxProperties"));
+                longField(json, "minItems"),
+                longField(json, "maxItems"),
+                booleanField(json, "uniqueItems"),
+                longField(json, "minProperties"),
+                longField(json, "maxProperties"));
         return read.equals(Constraints.NONE) ? Constraints.NONE : read;
     }
 
-    private static Map<String, Schema> properties(JsonNode json, Function<ObjectNode, Schema> parts) {
+    private static Map<String, Schema> readProperties(JsonNode json, Function<ObjectNode, Schema> parts) {
         Map<String, Schema> properties = new LinkedHashMap<>();
         json.properties().forEach(each -> {
             if (each.getValue() instanceof ObjectNode schema) {
@@ -91,7 +92,7 @@ final class SchemaReader {
         return properties;
     }
 
-    private static List<Schema> schemas(JsonNode list) {
+    private static List<Schema> readSchemas(JsonNode list) {
         List<Schema> schemas = new ArrayList<>();
         for (JsonNode each : list) {
             if (each instanceof ObjectNode schema) {
@@ -101,13 +102,13 @@ final class SchemaReader {
         return List.copyOf(schemas);
     }
 
-    private static Set<String> strings(JsonNode list) {
+    private static Set<String> readStrings(JsonNode list) {
         Set<String> texts = new LinkedHashSet<>();
         list.forEach(each -> texts.add(each.asString("")));
         return texts.isEmpty() ? Set.of() : texts;
     }
 
-    private static ListType listType(String word) {
+    private static ListType parseListType(String word) {
         return switch (word) {
             case "set" -> ListType.SET;
             case "map" -> ListType.MAP;
@@ -115,16 +116,16 @@ final class SchemaReader {
         };
     }
 
-    private static boolean flag(ObjectNode json, String name) {
+    private static boolean booleanField(ObjectNode json, String name) {
         return json.path(name).asBoolean(false);
     }
 
-    private static @Nullable Double number(ObjectNode json, String name) {
+    private static @Nullable Double doubleField(ObjectNode json, String name) {
         JsonNode value = json.path(name);
         return value.isNumber() ? Double.valueOf(value.doubleValue()) : null;
     }
 
-    private static @Nullable Long count(ObjectNode json, String name) {
+    private static @Nullable Long longField(ObjectNode json, String name) {
         JsonNode value = json.path(name);
         return value.canConvertToLong() && value.canConvertToExactIntegral() ? Long.valueOf(value.longValue()) : null;
     }

@@ -36,7 +36,7 @@ final class UnicodeClasses {
                 scanBracket();
             } else {
                 inBrackets &= c != ']';
-                copy(position + 1);
+                copyUpTo(position + 1);
             }
         }
         return out.toString();
@@ -45,23 +45,23 @@ final class UnicodeClasses {
     private void scanBracket() {
         if (inBrackets) {
             int end = pattern.startsWith("[:", position) ? pattern.indexOf(":]", position) : -1;
-            copy(end < 0 ? position + 1 : end + 2);
+            copyUpTo(end < 0 ? position + 1 : end + 2);
             return;
         }
         inBrackets = true;
         int first = pattern.startsWith("^", position + 1) ? position + 2 : position + 1;
         // A leading bracket is a literal.
-        copy(pattern.startsWith("]", first) ? first + 1 : first);
+        copyUpTo(pattern.startsWith("]", first) ? first + 1 : first);
     }
 
     private void scanEscape(char kind) {
         if (kind == 'Q' && !inBrackets) {
             int end = pattern.indexOf("\\E", position);
-            copy(end < 0 ? pattern.length() : end + 2);
+            copyUpTo(end < 0 ? pattern.length() : end + 2);
         } else if (kind == 'p' || kind == 'P') {
             expandNamedClass(kind == 'P');
         } else {
-            copy(position + 2);
+            copyUpTo(position + 2);
         }
     }
 
@@ -70,24 +70,24 @@ final class UnicodeClasses {
         boolean braces = pattern.startsWith("{", start);
         int end = braces ? pattern.indexOf('}', start) : start + 1;
         if (end < 0 || end > pattern.length()) {
-            copy(pattern.length());
+            copyUpTo(pattern.length());
             return;
         }
         String name = pattern.substring(braces ? start + 1 : start, end);
         boolean caret = name.startsWith("^");
-        String plain = UnicodeTable.canonical(caret ? name.substring(1) : name);
+        String plain = UnicodeTable.canonicalName(caret ? name.substring(1) : name);
         String not = negative == caret ? "" : "^";
         // In case-insensitive mode, a standalone class is negated after its case variants are added.
-        String ranges = RANGE_CACHE.computeIfAbsent(inBrackets ? not + plain : plain, UnicodeTable::ranges);
+        String ranges = RANGE_CACHE.computeIfAbsent(inBrackets ? not + plain : plain, UnicodeTable::formatRanges);
         if (ranges.isEmpty()) {
-            copy(braces ? end + 1 : end);
+            copyUpTo(braces ? end + 1 : end);
         } else {
             out.append(inBrackets ? ranges : "[" + not + ranges + "]");
             position = braces ? end + 1 : end;
         }
     }
 
-    private void copy(int end) {
+    private void copyUpTo(int end) {
         out.append(pattern, position, end);
         position = end;
     }

@@ -21,13 +21,13 @@ final class UnicodeTable {
 
     private static final class TableHolder {
         /** Maps each name to its ranges, or to an equals sign and its short name. */
-        static final Map<String, String> ALL = read();
+        static final Map<String, String> ALL = loadTable();
     }
 
     private UnicodeTable() {}
 
     /** Normalizes a name for lookup: one uppercase letter followed by lowercase letters only. */
-    static String canonical(String name) {
+    static String canonicalName(String name) {
         String letters = name.replaceAll("[-_ ]", "");
         return letters.isEmpty()
                 ? ""
@@ -39,9 +39,9 @@ final class UnicodeTable {
      * Returns the ranges in character class syntax, negated if the name starts with a caret, or an empty string for an
      * unknown name.
      */
-    static String ranges(String name) {
+    static String formatRanges(String name) {
         boolean others = name.startsWith("^");
-        BitSet characters = characters(others ? name.substring(1) : name);
+        BitSet characters = codePointsOfClass(others ? name.substring(1) : name);
         if (characters == null) {
             return "";
         }
@@ -60,7 +60,7 @@ final class UnicodeTable {
         return ranges.toString();
     }
 
-    private static @Nullable BitSet characters(String name) {
+    private static @Nullable BitSet codePointsOfClass(String name) {
         return switch (name) {
             case "Any" -> complementOf(List.of());
             case "Ascii" -> {
@@ -74,10 +74,10 @@ final class UnicodeTable {
             case "Cn" -> complementOf(List.of("L", "M", "N", "P", "S", "Z", "Cc", "Cf", "Co", "Cs"));
             case "Assigned" -> {
                 BitSet assigned = complementOf(List.of());
-                assigned.andNot(Objects.requireNonNull(characters("Cn")));
+                assigned.andNot(Objects.requireNonNull(codePointsOfClass("Cn")));
                 yield assigned;
             }
-            default -> codePoints(name);
+            default -> codePointsFromTable(name);
         };
     }
 
@@ -89,7 +89,7 @@ final class UnicodeTable {
 
     private static BitSet union(List<String> names) {
         BitSet all = new BitSet(CODE_POINT_LIMIT);
-        names.forEach(name -> all.or(Objects.requireNonNull(characters(name))));
+        names.forEach(name -> all.or(Objects.requireNonNull(codePointsOfClass(name))));
         return all;
     }
 
@@ -99,13 +99,13 @@ final class UnicodeTable {
         return rest;
     }
 
-    private static @Nullable BitSet codePoints(String name) {
+    private static @Nullable BitSet codePointsFromTable(String name) {
         String line = TableHolder.ALL.get(name);
         if (line == null) {
             return null;
         }
         if (line.startsWith("= ")) {
-            return characters(canonical(line.substring(2)));
+            return codePointsOfClass(canonicalName(line.substring(2)));
         }
         BitSet characters = new BitSet(CODE_POINT_LIMIT);
         for (String range : line.split(" ")) {
@@ -120,7 +120,7 @@ final class UnicodeTable {
         return characters;
     }
 
-    private static Map<String, String> read() {
+    private static Map<String, String> loadTable() {
         Map<String, String> lines = new HashMap<>();
         try (InputStream file = Objects.requireNonNull(UnicodeTable.class.getResourceAsStream("unicode.txt"))) {
             new String(file.readAllBytes(), StandardCharsets.US_ASCII)
@@ -128,7 +128,7 @@ final class UnicodeTable {
                     .filter(line -> !line.startsWith("#"))
                     .forEach(line -> {
                         int blank = line.indexOf(' ');
-                        lines.put(canonical(line.substring(0, blank)), line.substring(blank + 1));
+                        lines.put(canonicalName(line.substring(0, blank)), line.substring(blank + 1));
                     });
         } catch (IOException e) {
             throw new UncheckedIOException(e);

@@ -86,7 +86,7 @@ final class ValueValidator {
             return reported;
         }
 
-        void add(Cause cause) {
+        void addCause(Cause cause) {
             if (causes.size() < MAX_CAUSES) {
                 causes.add(cause);
             } else if (!causes.contains(cause)) {
@@ -102,7 +102,7 @@ final class ValueValidator {
 
     /** Adds the errors of another outcome. Copying them counts as work. */
     private void merge(Outcome outcome, Outcome other) {
-        other.causes.forEach(outcome::add);
+        other.causes.forEach(outcome::addCause);
         outcome.omittedCount += other.omittedCount;
         outcome.checks += other.checks;
         countChecks(other.causes.size());
@@ -299,7 +299,7 @@ final class ValueValidator {
     private void validateString(Outcome outcome, String name, String value, Constraints limits) {
         int length = value.codePointCount(0, value.length());
         if (limits.maxLength() != null && length > limits.maxLength()) {
-            add(
+            addCause(
                     outcome,
                     "FieldValueTooLong",
                     name,
@@ -321,7 +321,7 @@ final class ValueValidator {
     private void validateFormat(Outcome outcome, String name, JsonNode value, Schema schema) {
         if (!Formats.matches(schema.format(), value.stringValue())) {
             String quoted = Quoted.of(value.stringValue());
-            add(
+            addCause(
                     outcome,
                     "FieldValueTypeInvalid",
                     name,
@@ -339,13 +339,13 @@ final class ValueValidator {
         Constraints limits = schema.constraints();
         Double factor = limits.multipleOf();
         if (factor != null) {
-            boolean fits = validateRepresentable(outcome, name, limit(factor), schema, "MultipleOf");
+            boolean fits = validateRepresentable(outcome, name, toBigDecimal(factor), schema, "MultipleOf");
             boolean integer = fits && areIntegers(value, factor);
             validateMultipleOf(outcome, name, value, factor, integer);
         }
         Double minimum = limits.minimum();
         if (minimum != null) {
-            boolean fits = validateRepresentable(outcome, name, limit(minimum), schema, "Minimum boundary");
+            boolean fits = validateRepresentable(outcome, name, toBigDecimal(minimum), schema, "Minimum boundary");
             boolean integer = fits && areIntegers(value, minimum);
             int order = compare(value, minimum, integer);
             if (limits.exclusiveMinimum() ? order <= 0 : order < 0) {
@@ -356,7 +356,7 @@ final class ValueValidator {
         }
         Double maximum = limits.maximum();
         if (maximum != null) {
-            boolean fits = validateRepresentable(outcome, name, limit(maximum), schema, "Maximum boundary");
+            boolean fits = validateRepresentable(outcome, name, toBigDecimal(maximum), schema, "Maximum boundary");
             boolean integer = fits && areIntegers(value, maximum);
             int order = compare(value, maximum, integer);
             if (limits.exclusiveMaximum() ? order >= 0 : order > 0) {
@@ -370,7 +370,7 @@ final class ValueValidator {
         String quoted = formatLimit(factor, integer);
         if (integer ? (long) factor <= 0 : factor <= 0) {
             String words = "factor MultipleOf declared for " + name + " must be positive: " + quoted;
-            add(outcome, "FieldValueInvalid", name, "Invalid value: " + quoted + ": " + words);
+            addCause(outcome, "FieldValueInvalid", name, "Invalid value: " + quoted + ": " + words);
         } else if (!isMultiple(value, factor, integer)) {
             reportInvalid(outcome, name, formatNumber(value, integer), "should be a multiple of " + quoted);
         }
@@ -419,7 +419,7 @@ final class ValueValidator {
         return value.isIntegralNumber() && Math.abs(limit) < 0x1p63;
     }
 
-    private static BigDecimal limit(double limit) {
+    private static BigDecimal toBigDecimal(double limit) {
         return BigDecimal.valueOf(limit);
     }
 
@@ -465,7 +465,7 @@ final class ValueValidator {
             }
             if (closed) {
                 String words = name + "." + key + " in body is a forbidden property";
-                add(outcome, "FieldValueInvalid", name, "Invalid value: " + Quoted.of(key) + ": " + words);
+                addCause(outcome, "FieldValueInvalid", name, "Invalid value: " + Quoted.of(key) + ": " + words);
             } else if (others != null) {
                 merge(
                         outcome,
@@ -481,7 +481,7 @@ final class ValueValidator {
         });
         for (String key : schema.required()) {
             if (!map.has(key)) {
-                add(outcome, "FieldValueRequired", name + "." + key, "Required value");
+                addCause(outcome, "FieldValueRequired", name + "." + key, "Required value");
             }
         }
     }
@@ -501,7 +501,7 @@ final class ValueValidator {
         }
         countChecks(schema.enumeration().size() / 16);
         String quoted = value.isNumber() ? GoNumber.text(value) : Quoted.value(Json.sorted(value));
-        add(
+        addCause(
                 outcome,
                 "FieldValueNotSupported",
                 name,
@@ -534,32 +534,32 @@ final class ValueValidator {
 
     private void reportTypeError(Outcome outcome, String name, String expected, String actual) {
         String quoted = Json.quote(actual);
-        add(
+        addCause(
                 outcome,
                 "FieldValueTypeInvalid",
                 name,
                 "Invalid value: " + quoted + ": " + name + " in body must be of type " + expected + ": " + quoted);
     }
 
-    private void reportInvalid(Outcome outcome, String name, Object badValue, String words) {
-        add(outcome, "FieldValueInvalid", name, "Invalid value: " + badValue + ": " + name + " in body " + words);
+    private void reportInvalid(Outcome outcome, String name, Object badValue, String detail) {
+        addCause(outcome, "FieldValueInvalid", name, "Invalid value: " + badValue + ": " + name + " in body " + detail);
     }
 
     private void reportTooMany(Outcome outcome, String name, int actual, long max) {
         String items = max == 1 ? " item" : " items";
-        add(outcome, "FieldValueTooMany", name, "Too many: " + actual + ": must have at most " + max + items);
+        addCause(outcome, "FieldValueTooMany", name, "Too many: " + actual + ": must have at most " + max + items);
     }
 
     /** Reports an error about the value as a whole, at the path where validation began. */
-    private void reportCompositeError(Outcome outcome, String words) {
-        outcome.add(new Cause("FieldValueInvalid", "Invalid value: \"\": " + words, rootPath.toString()));
+    private void reportCompositeError(Outcome outcome, String detail) {
+        outcome.addCause(new Cause("FieldValueInvalid", "Invalid value: \"\": " + detail, rootPath.toString()));
     }
 
-    private void add(Outcome outcome, String reason, String name, String message) {
+    private void addCause(Outcome outcome, String reason, String name, String message) {
         String below = name.startsWith(".") ? name.substring(1) : name;
         String field = rootPath.isRoot()
                 ? below.isEmpty() ? rootPath.toString() : below
                 : below.isEmpty() ? rootPath.toString() : rootPath + "." + below;
-        outcome.add(new Cause(reason, message, field));
+        outcome.addCause(new Cause(reason, message, field));
     }
 }

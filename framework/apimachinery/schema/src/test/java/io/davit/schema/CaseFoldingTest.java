@@ -42,7 +42,7 @@ class CaseFoldingTest {
     }
 
     @Test
-    void leavesOtherPatternsAlone() {
+    void keepsPatternsThatNeedNoCaseExpansion() {
         assertThat(CaseFolding.expand("(?i)^[a-z[:digit:]]\\x{41}(?P<name>é)$"))
                 .isEqualTo("(?i)^[a-z[:digit:]]\\x{41}(?P<name>é)$");
         assertThat(CaseFolding.expand("(?i")).isEqualTo("(?i");

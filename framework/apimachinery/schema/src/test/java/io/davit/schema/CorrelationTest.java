@@ -42,7 +42,7 @@ class CorrelationTest {
     }
 
     @Test
-    void comparesOtherListsAsAWhole() {
+    void doesNotCorrelateTheItemsOfASetList() {
         assertThat(correlate("{\"set\":[\"a\",\"b\"]}", "{\"set\":[\"a\",\"b\"]}")
                         .isUnchanged())
                 .isTrue();

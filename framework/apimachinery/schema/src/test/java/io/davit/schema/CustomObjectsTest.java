@@ -240,11 +240,12 @@ class CustomObjectsTest {
 
     /** Whatever the object and the schema, no other exception comes out; and pruning and defaulting are idempotent. */
     @Test
-    void handlesRandomObjectsAndSchemas() {
+    void pruningAndDefaultingRandomObjectsIsIdempotent() {
         Random random = new Random(17);
         for (int i = 0; i < 5_000; i++) {
-            Schema schema = Schema.read(generate(random, 4, SCHEMA_NAMES));
-            ObjectNode object = generate(random, 4, new String[] {"a", "b", "kind", "apiVersion", "metadata", "items"});
+            Schema schema = Schema.read(randomObject(random, 4, SCHEMA_NAMES));
+            ObjectNode object =
+                    randomObject(random, 4, new String[] {"a", "b", "kind", "apiVersion", "metadata", "items"});
             ObjectNode old = object.deepCopy();
             try {
                 Pruner.prune(object, schema);
@@ -283,7 +284,7 @@ class CustomObjectsTest {
         "multipleOf",
     };
 
-    private static ObjectNode generate(Random random, int depth, String[] names) {
+    private static ObjectNode randomObject(Random random, int depth, String[] names) {
         ObjectNode map = Json.object();
         for (int n = random.nextInt(6); n > 0; n--) {
             map.set(names[random.nextInt(names.length)], randomValue(random, depth, names));
@@ -299,7 +300,7 @@ class CustomObjectsTest {
             case 1, 2 -> json("'" + words[random.nextInt(words.length)] + "'");
             case 3 ->
                 Json.array().add(randomValue(random, depth - 1, names)).add(randomValue(random, depth - 1, names));
-            default -> generate(random, depth - 1, names);
+            default -> randomObject(random, depth - 1, names);
         };
     }
 

@@ -35,12 +35,12 @@ class FieldOrderTest {
         ObjectNode shuffled = (ObjectNode) shuffle(object, random);
         Outcome one = outcome(object, Schema.read(schema));
         Outcome other = outcome(shuffled, Schema.read((ObjectNode) shuffle(schema, random)));
-        assertThat(other.pruned()).isEqualTo(one.pruned());
+        assertThat(other.prunedPaths()).isEqualTo(one.prunedPaths());
         assertThat(other.object()).isEqualTo(one.object());
         assertThat(other.causes()).isEqualTo(one.causes());
     }
 
-    private record Outcome(List<String> pruned, JsonNode object, Set<Cause> causes) {}
+    private record Outcome(List<String> prunedPaths, JsonNode object, Set<Cause> causes) {}
 
     private static Outcome outcome(ObjectNode object, Schema schema) {
         List<String> pruned = Pruner.prune(object, schema);

@@ -105,7 +105,7 @@ public class ApiServerConfiguration {
         Registry registry =
                 Registry.open(store, webhooks, options.extensions(), options.serviceClusterIpRange(), options.clock());
         try {
-            setUp(registry, options);
+            initializeCluster(registry, options);
         } catch (RuntimeException e) {
             registry.close();
             throw e;
@@ -113,7 +113,7 @@ public class ApiServerConfiguration {
         return registry;
     }
 
-    private static void setUp(Registry registry, DavitServerOptions options) {
+    private static void initializeCluster(Registry registry, DavitServerOptions options) {
         if (options.store().isShared()) {
             SharedKeysCheck.verify(registry, options.keyring(), options.clock().instant());
         }
@@ -252,7 +252,7 @@ public class ApiServerConfiguration {
 
     @Bean
     Health health(DavitServerOptions options, Registry registry) {
-        Health health = new Health(HealthChecks.of(registry));
+        Health health = new Health(HealthChecks.forRegistry(registry));
         health.add(options.healthChecks());
         return health;
     }
@@ -318,11 +318,11 @@ public class ApiServerConfiguration {
     NettyReactiveWebServerFactory webServerFactory(DavitServerOptions options, LoopResources eventLoops) {
         NettyReactiveWebServerFactory factory = new NettyReactiveWebServerFactory();
         factory.setLifecycleTimeout(SHUTDOWN_TIMEOUT);
-        factory.addServerCustomizers(server -> ResponseCompression.of(server)
+        factory.addServerCustomizers(server -> ResponseCompression.enableOn(server)
                 .runOn(eventLoops)
                 .bindAddress(() -> new InetSocketAddress(options.address(), options.port()))
-                .secure(tls -> tls.sslContext(
-                                ServerTls.context(options.keyring(), options::serving, additionalClientCas(options)))
+                .secure(tls -> tls.sslContext(ServerTls.createContext(
+                                options.keyring(), options::serving, additionalClientCas(options)))
                         .handshakeTimeout(HANDSHAKE_TIMEOUT))
                 .protocol(HttpProtocol.H2, HttpProtocol.HTTP11)
                 .http2Settings(ApiServerConfiguration::configureHttp2)

@@ -105,11 +105,11 @@ class AggregationTest {
                 .body());
     }
 
-    private void register(String trust) throws Exception {
-        register(extension.port(), trust);
+    private void registerApiService(String trust) throws Exception {
+        registerApiService(extension.port(), trust);
     }
 
-    private void register(int port, String trust) throws Exception {
+    private void registerApiService(int port, String trust) throws Exception {
         sendAsAdmin(
                 "POST",
                 API_SERVICES,
@@ -123,11 +123,11 @@ class AggregationTest {
                 .formatted(Base64.getEncoder().encodeToString(extension.caPem().getBytes(StandardCharsets.UTF_8)));
     }
 
-    private JsonNode await(String path, Predicate<JsonNode> desired) {
+    private JsonNode await(String path, Predicate<JsonNode> condition) {
         return Await.atMost(Duration.ofSeconds(30))
                 .pollInterval(Duration.ofMillis(50))
                 .alias(path)
-                .until(() -> sendAsAdmin("GET", path, ""), desired);
+                .until(() -> sendAsAdmin("GET", path, ""), condition);
     }
 
     private static JsonNode availableCondition(JsonNode apiService) {
@@ -142,7 +142,7 @@ class AggregationTest {
 
     @Test
     void proxiesRequestsWithTheUsersIdentity() throws Exception {
-        register(caBundleField());
+        registerApiService(caBundleField());
         awaitAvailable();
 
         HttpRequest request = server.request(WEATHER + "/namespaces/sky/winds?watch=0&x=%2F", LocalServer.ADMIN_TOKEN)
@@ -164,7 +164,7 @@ class AggregationTest {
 
     @Test
     void doesNotProxyUnauthorizedRequests() throws Exception {
-        register(caBundleField());
+        registerApiService(caBundleField());
         awaitAvailable();
 
         HttpResponse<String> rejected =
@@ -176,8 +176,8 @@ class AggregationTest {
     }
 
     @Test
-    void isPartOfDiscoveryAndOpenApi() throws Exception {
-        register(caBundleField());
+    void addsTheApiToDiscoveryAndOpenApi() throws Exception {
+        registerApiService(caBundleField());
         awaitAvailable();
 
         await("/apis", groups -> groups.path("groups").toString().contains("weather.example.com/v1"));
@@ -225,7 +225,7 @@ class AggregationTest {
     void proxiesUpgradedConnections() throws Exception {
         try (EchoExtensionServer repeating =
                 new EchoExtensionServer(server.keyring().frontProxy().authority())) {
-            register(repeating.port(), "'insecureSkipTLSVerify': true");
+            registerApiService(repeating.port(), "'insecureSkipTLSVerify': true");
             awaitAvailable();
             try (Socket client = server.tls().getSocketFactory().createSocket("127.0.0.1", server.port())) {
                 client.setSoTimeout(20_000);
@@ -241,7 +241,7 @@ class AggregationTest {
                 assertThat(new String(client.getInputStream().readNBytes(5), StandardCharsets.US_ASCII))
                         .isEqualTo("hello");
             }
-            assertThat(repeating.upgraded())
+            assertThat(repeating.lastUpgradeRequest())
                     .startsWith("GET " + WEATHER + "/winds/x/listen?y=1 HTTP/1.1")
                     .containsIgnoringCase("X-Remote-User: admin")
                     .doesNotContain("Bearer");
@@ -250,7 +250,7 @@ class AggregationTest {
 
     @Test
     void anUnavailableServerAffectsOnlyItsGroup() throws Exception {
-        register(caBundleField());
+        registerApiService(caBundleField());
         awaitAvailable();
         extension.close();
 
@@ -263,8 +263,8 @@ class AggregationTest {
     }
 
     @Test
-    void reportsWhyItIsNotAvailable() throws Exception {
-        register("'caBundle': '%s'"
+    void reportsWhyAnApiServiceIsUnavailable() throws Exception {
+        registerApiService("'caBundle': '%s'"
                 .formatted(Base64.getEncoder()
                         .encodeToString(io.davit.pki.Pem.certificates(
                                         List.of(server.keyring().authority()))
@@ -291,7 +291,7 @@ class AggregationTest {
 
     @Test
     void followsNoRedirect() throws Exception {
-        register(caBundleField());
+        registerApiService(caBundleField());
         awaitAvailable();
 
         HttpResponse<String> rejected = server.send("GET", WEATHER + "/away", "", LocalServer.ADMIN_TOKEN);

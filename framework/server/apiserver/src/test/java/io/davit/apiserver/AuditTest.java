@@ -66,12 +66,12 @@ class AuditTest {
 
         List<JsonNode> events = awaitEvents("its-name", 2);
         assertThat(events)
-                .extracting(each -> text(each, "stage"))
+                .extracting(each -> stringField(each, "stage"))
                 .containsExactly("RequestReceived", "ResponseComplete");
         JsonNode event = events.getLast();
-        assertThat(text(event, "level")).isEqualTo("RequestResponse");
-        assertThat(text(event, "requestURI")).isEqualTo(CONFIG_MAPS + "?note=a%0Ab");
-        assertThat(text(event, "verb")).isEqualTo("create");
+        assertThat(stringField(event, "level")).isEqualTo("RequestResponse");
+        assertThat(stringField(event, "requestURI")).isEqualTo(CONFIG_MAPS + "?note=a%0Ab");
+        assertThat(stringField(event, "verb")).isEqualTo("create");
         assertThat(event.path("user"))
                 .isEqualTo(Json.parse(
                         "{\"username\":\"admin\",\"groups\":[\"system:masters\",\"system:authenticated\"]}"));
@@ -86,7 +86,7 @@ class AuditTest {
         assertThat(event.path("responseObject").path("metadata").has("uid")).isTrue();
         assertThat(event.path("responseObject").path("metadata").has("managedFields"))
                 .isFalse();
-        assertThat(text(event.path("annotations"), "authorization.k8s.io/decision"))
+        assertThat(stringField(event.path("annotations"), "authorization.k8s.io/decision"))
                 .isEqualTo("allow");
     }
 
@@ -118,7 +118,7 @@ class AuditTest {
                 .getLast();
         JsonNode use = awaitEvents(send("GET", CONFIG_MAPS, "", token), 2).getLast();
 
-        assertThat(text(issue.path("annotations"), "authentication.kubernetes.io/issued-credential-id"))
+        assertThat(stringField(issue.path("annotations"), "authentication.kubernetes.io/issued-credential-id"))
                 .startsWith("JTI=")
                 .isEqualTo(use.at("/user/extra/authentication.kubernetes.io~1credential-id/0")
                         .asString());
@@ -132,13 +132,13 @@ class AuditTest {
 
         JsonNode rejected = awaitEvents(forbidden, 2).getLast();
         assertThat(rejected.path("responseStatus").path("code").asInt()).isEqualTo(403);
-        assertThat(text(rejected.path("responseStatus"), "reason")).isEqualTo("Forbidden");
-        assertThat(text(rejected.path("annotations"), "authorization.k8s.io/decision"))
+        assertThat(stringField(rejected.path("responseStatus"), "reason")).isEqualTo("Forbidden");
+        assertThat(stringField(rejected.path("annotations"), "authorization.k8s.io/decision"))
                 .isEqualTo("forbid");
         JsonNode unauthorized = awaitEvents(unknown, 1).getLast();
-        assertThat(text(unauthorized, "stage")).isEqualTo("ResponseStarted");
+        assertThat(stringField(unauthorized, "stage")).isEqualTo("ResponseStarted");
         assertThat(unauthorized.path("responseStatus").path("code").asInt()).isEqualTo(401);
-        assertThat(text(unauthorized.path("responseStatus"), "message"))
+        assertThat(stringField(unauthorized.path("responseStatus"), "message"))
                 .isEqualTo("Authentication failed, attempted: bearer");
     }
 
@@ -156,8 +156,8 @@ class AuditTest {
                 LocalServer.ADMIN_TOKEN);
 
         JsonNode event = awaitEvents(secret, 2).getLast();
-        assertThat(text(event, "level")).isEqualTo("Metadata");
-        assertThat(text(event.path("objectRef"), "name")).isEqualTo("hidden");
+        assertThat(stringField(event, "level")).isEqualTo("Metadata");
+        assertThat(stringField(event.path("objectRef"), "name")).isEqualTo("hidden");
         awaitEvents(review, 2);
         assertThat(readLog()).doesNotContain("xyzzy", "eHl6enk=", LocalServer.ALICE_TOKEN, LocalServer.ADMIN_TOKEN);
     }
@@ -171,11 +171,11 @@ class AuditTest {
                         BodyHandlers.ofInputStream());
         String id = watch.headers().firstValue("Audit-Id").orElseThrow();
         assertThat(awaitEvents(id, 2))
-                .extracting(each -> text(each, "stage"))
+                .extracting(each -> stringField(each, "stage"))
                 .containsExactly("RequestReceived", "ResponseStarted");
 
         watch.body().close();
-        assertThat(text(awaitEvents(id, 3).getLast(), "stage")).isEqualTo("ResponseComplete");
+        assertThat(stringField(awaitEvents(id, 3).getLast(), "stage")).isEqualTo("ResponseComplete");
     }
 
     @Test
@@ -186,8 +186,8 @@ class AuditTest {
 
         JsonNode event = awaitEvents(response.headers().firstValue("Audit-Id").orElseThrow(), 2)
                 .getLast();
-        assertThat(text(event.path("user"), "username")).isEqualTo("admin");
-        assertThat(text(event.path("impersonatedUser"), "username")).isEqualTo("jane");
+        assertThat(stringField(event.path("user"), "username")).isEqualTo("admin");
+        assertThat(stringField(event.path("impersonatedUser"), "username")).isEqualTo("jane");
     }
 
     @Test
@@ -231,7 +231,7 @@ class AuditTest {
         return Files.readString(directory.resolve("audit.log"));
     }
 
-    private static String text(JsonNode node, String field) {
+    private static String stringField(JsonNode node, String field) {
         return node.path(field).asString("");
     }
 }

@@ -21,7 +21,7 @@ final class EchoExtensionServer implements AutoCloseable {
             "{\"kind\": \"APIResourceList\", \"groupVersion\": \"weather.example.com/v1\", \"resources\": []}";
 
     private final SSLServerSocket serverSocket;
-    private volatile String upgraded = "";
+    private volatile String lastUpgradeRequest = "";
 
     /** @param ofClients signs the certificates of those who may come */
     EchoExtensionServer(X509Certificate ofClients) throws IOException {
@@ -38,8 +38,8 @@ final class EchoExtensionServer implements AutoCloseable {
     }
 
     /** The head of the last request for another protocol. */
-    String upgraded() {
-        return upgraded;
+    String lastUpgradeRequest() {
+        return lastUpgradeRequest;
     }
 
     private void accept() {
@@ -57,7 +57,7 @@ final class EchoExtensionServer implements AutoCloseable {
         try (client) {
             String head = readHead(client.getInputStream());
             if (head.toLowerCase(Locale.ROOT).contains("upgrade: echo")) {
-                upgraded = head;
+                lastUpgradeRequest = head;
                 send(client, "HTTP/1.1 101 Switching Protocols\r\nConnection: Upgrade\r\nUpgrade: echo\r\n\r\n");
                 client.getInputStream().transferTo(client.getOutputStream());
             } else {

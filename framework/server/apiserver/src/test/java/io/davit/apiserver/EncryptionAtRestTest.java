@@ -53,7 +53,7 @@ class EncryptionAtRestTest {
         return "{name: key%d, secret: %s}".formatted(number, Base64.getEncoder().encodeToString(key));
     }
 
-    private String stored(String name) {
+    private String storedValue(String name) {
         return new String(server.store().get(STORED + name).orElseThrow().value(), StandardCharsets.UTF_8);
     }
 
@@ -70,16 +70,16 @@ class EncryptionAtRestTest {
     @Test
     void aNoOpWriteReencryptsWithTheNewKey() throws Exception {
         ObjectNode created = send(201, "POST", SECRETS, secret("one"));
-        assertThat(stored("one")).startsWith("k8s:enc:aesgcm:v1:key1:");
+        assertThat(storedValue("one")).startsWith("k8s:enc:aesgcm:v1:key1:");
         assertThat(send(200, "PUT", SECRETS + "/one", created.toString())).isEqualTo(created);
 
         configure("{aesgcm: {keys: [" + key(2) + ", " + key(1) + "]}}");
         Await.atMost(Duration.ofSeconds(20)).alias("the new key is in use").until(() -> {
             send(200, "PUT", SECRETS + "/one", secret("one"));
-            return !stored("one").contains(":key1:");
+            return !storedValue("one").contains(":key1:");
         });
 
-        assertThat(stored("one")).startsWith("k8s:enc:aesgcm:v1:key2:");
+        assertThat(storedValue("one")).startsWith("k8s:enc:aesgcm:v1:key2:");
         String then = "?resourceVersionMatch=Exact&resourceVersion="
                 + created.at("/metadata/resourceVersion").asString();
         assertThat(send(200, "GET", SECRETS + "/one" + then, "")).isEqualTo(created);

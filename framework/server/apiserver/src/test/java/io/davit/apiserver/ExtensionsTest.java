@@ -95,7 +95,7 @@ class ExtensionsTest {
     }
 
     @Test
-    void stepsMutateAndValidateInOrder() throws Exception {
+    void admissionStepsMutateAndValidateInOrder() throws Exception {
         HttpResponse<String> created = create("default", "changed");
 
         assertThat(created.statusCode()).as(created.body()).isEqualTo(201);
@@ -104,7 +104,7 @@ class ExtensionsTest {
     }
 
     @Test
-    void aStepDeniesWithTheStandardMessage() throws Exception {
+    void anAdmissionStepDeniesWithTheStandardMessage() throws Exception {
         HttpResponse<String> rejected = create("kube-public", "refused");
 
         assertThat(rejected.statusCode()).isEqualTo(403);
@@ -112,7 +112,7 @@ class ExtensionsTest {
     }
 
     @Test
-    void stepsSkipDeletions() throws Exception {
+    void admissionStepsDoNotRunOnDelete() throws Exception {
         create("default", "brief");
 
         assertThat(server.send("DELETE", CONFIG_MAPS + "/brief", "", LocalServer.ADMIN_TOKEN)

@@ -28,10 +28,10 @@ final class LocalServer implements AutoCloseable {
     private final SSLContext tls;
     private final HttpClient client;
 
-    private LocalServer(UnaryOperator<DavitServerOptions> with) {
+    private LocalServer(UnaryOperator<DavitServerOptions> customizer) {
         tls = ClientTls.trusting(List.of(keyring.authority()), null);
         client = HttpClient.newBuilder().sslContext(tls).build();
-        server = DavitServer.start(with.apply(DavitServerOptions.of(store, keyring)
+        server = DavitServer.start(customizer.apply(DavitServerOptions.of(store, keyring)
                 .withTokens(List.of(
                         new StaticToken(ADMIN_TOKEN, Caller.of("admin", "system:masters")),
                         new StaticToken(ALICE_TOKEN, Caller.of("alice"))))));
@@ -41,9 +41,9 @@ final class LocalServer implements AutoCloseable {
         return start(options -> options);
     }
 
-    /** @param with further options */
-    static LocalServer start(UnaryOperator<DavitServerOptions> with) {
-        return new LocalServer(with);
+    /** @param customizer further options */
+    static LocalServer start(UnaryOperator<DavitServerOptions> customizer) {
+        return new LocalServer(customizer);
     }
 
     Store store() {

@@ -85,10 +85,10 @@ class PriorityAndFairnessTest {
             for (int i = 0; i < 12; i++) {
                 all.add(get("greedy", CONFIG_MAPS).thenAccept(response -> served.add("greedy")));
             }
-            await(FlowMetrics.WAITING, "queuing", 12);
+            await(FlowMetrics.WAITING_REQUESTS, "queuing", 12);
             assertThat(get("greedy", CONFIG_MAPS).join().statusCode()).isEqualTo(429);
             all.add(get("polite", CONFIG_MAPS).thenAccept(response -> served.add("polite")));
-            await(FlowMetrics.WAITING, "queuing", 13);
+            await(FlowMetrics.WAITING_REQUESTS, "queuing", 13);
         }
         all.forEach(CompletableFuture::join);
 
@@ -126,7 +126,7 @@ class PriorityAndFairnessTest {
     }
 
     private static void awaitExecuting(String level, int number) throws Exception {
-        await(FlowMetrics.EXECUTING, level, number);
+        await(FlowMetrics.EXECUTING_REQUESTS, level, number);
     }
 
     private static void await(Gauge gauge, String level, int number) {

@@ -53,9 +53,9 @@ class TracingTest {
             assertThat(told)
                     .contains("POST /api/v1/namespaces/{:namespace}/configmaps")
                     .contains("POST " + webhook.url())
-                    .contains(raw(TRACE_ID))
+                    .contains(decodeHex(TRACE_ID))
                     .as("only administrators may have each of their requests told of")
-                    .doesNotContain(raw(OTHER_TRACE_ID));
+                    .doesNotContain(decodeHex(OTHER_TRACE_ID));
             assertThat(propagated)
                     .singleElement()
                     .asString()
@@ -66,7 +66,7 @@ class TracingTest {
         }
     }
 
-    private static String raw(String id) {
+    private static String decodeHex(String id) {
         return new String(HexFormat.of().parseHex(id), StandardCharsets.ISO_8859_1);
     }
 

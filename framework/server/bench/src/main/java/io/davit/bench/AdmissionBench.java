@@ -19,7 +19,7 @@ import java.util.function.ToDoubleFunction;
  */
 public final class AdmissionBench {
 
-    private static final String REVIEWED = "reviewed";
+    private static final String WEBHOOK_NAMESPACE = "reviewed";
     private static final Duration ROUND_DURATION = Duration.ofMillis(150);
     private static final int ROUNDS = 45;
 
@@ -41,9 +41,9 @@ public final class AdmissionBench {
                     ServerProcess webhook =
                             ServerProcess.start(command, directory.path().resolve("webhook.err"));
                     LoadTarget direct = new LoadTarget(webhook.address(), "", null, 1, new ProcessUsage(List.of()))) {
-                register(server, webhook, caFile);
+                registerWebhook(server, webhook, caFile);
                 progress.println("  warming up");
-                server.measureCreates(options.measurementTime().multipliedBy(4), REVIEWED, WARMUP_CLIENTS);
+                server.measureCreates(options.measurementTime().multipliedBy(4), WEBHOOK_NAMESPACE, WARMUP_CLIENTS);
                 progress.println("  measuring");
                 List<Round> rounds = new ArrayList<>();
                 for (int i = 0; i < 2 * ROUNDS; i++) {
@@ -54,14 +54,14 @@ public final class AdmissionBench {
         }
     }
 
-    private static void register(SecuredServer server, ServerProcess webhook, Path caFile) throws IOException {
-        server.send("/api/v1/namespaces", "{\"metadata\":{\"name\":\"" + REVIEWED + "\"}}")
+    private static void registerWebhook(SecuredServer server, ServerProcess webhook, Path caFile) throws IOException {
+        server.send("/api/v1/namespaces", "{\"metadata\":{\"name\":\"" + WEBHOOK_NAMESPACE + "\"}}")
                 .block(LoadTarget.TIMEOUT);
         server.send("/apis/admissionregistration.k8s.io/v1/validatingwebhookconfigurations", """
                 {"metadata":{"name":"bench"},"webhooks":[{"name":"bench.davit.io","sideEffects":"None","admissionReviewVersions":["v1"],\
                 "namespaceSelector":{"matchLabels":{"kubernetes.io/metadata.name":"%s"}},"clientConfig":{"url":"%s","caBundle":"%s"},\
                 "rules":[{"apiGroups":[""],"apiVersions":["v1"],"operations":["CREATE"],"resources":["configmaps"]}]}]}""".formatted(
-                                REVIEWED,
+                                WEBHOOK_NAMESPACE,
                                 webhook.address() + "/review",
                                 Base64.getEncoder().encodeToString(Files.readAllBytes(caFile))))
                 .block(LoadTarget.TIMEOUT);
@@ -71,7 +71,7 @@ public final class AdmissionBench {
         String object = new String(Payload.configMap("one"), StandardCharsets.UTF_8);
         byte[] review = ("{\"uid\":\"1\"," + object.substring(1)).getBytes(StandardCharsets.UTF_8);
         return new Round(
-                server.measureCreates(ROUND_DURATION, REVIEWED, 1).percentile(0.5),
+                server.measureCreates(ROUND_DURATION, WEBHOOK_NAMESPACE, 1).percentile(0.5),
                 server.measureCreates(ROUND_DURATION, "default", 1).percentile(0.5),
                 ClosedLoopLoad.run(webhook.usage(), 1, ROUND_DURATION, client -> webhook.create("/echo/review", review))
                         .percentile(0.5));

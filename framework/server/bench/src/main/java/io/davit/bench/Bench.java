@@ -76,11 +76,11 @@ public final class Bench {
         String machine = describeMachine();
         BenchOptions.Peer other = options.peer();
         boolean custom = other != null && !hasConfigMaps(other);
-        try (ServerProcess raw = startRaw();
+        try (ServerProcess raw = startRawServer();
                 LoadTarget rawTarget = new LoadTarget(
-                        raw.address(), "raw", read(directory.resolve("raw.crt")), CONNECTIONS, raw.usage())) {
-            measureFirstResponse(rawTarget, "/bytes/2", raw, baselineResults, Measurement.READY_NEW);
-            copy(baselineResults, Measurement.READY_NEW, Measurement.READY);
+                        raw.address(), "raw", readFile(directory.resolve("raw.crt")), CONNECTIONS, raw.usage())) {
+            measureFirstResponse(rawTarget, "/bytes/2", raw, baselineResults, Measurement.STARTUP_EMPTY);
+            copyResult(baselineResults, Measurement.STARTUP_EMPTY, Measurement.STARTUP_WITH_DATA);
             warmUpClient(raw, rawTarget);
             if (cold) {
                 measureCold(custom);
@@ -90,7 +90,7 @@ public final class Bench {
         }
         String kinds =
                 custom ? "the peer has no ConfigMaps: both servers got custom resources, and ran no controllers\n" : "";
-        return machine + kinds + ResultTable.of(davitResults, baselineResults, peerResults) + peerProblem;
+        return machine + kinds + ResultTable.render(davitResults, baselineResults, peerResults) + peerProblem;
     }
 
     /** Warms up the client, so that its JIT compilation does not penalize only the first server. */
@@ -126,20 +126,20 @@ public final class Bench {
 
     private String createToken() {
         String token = HexFormat.of().toHexDigits(ThreadLocalRandom.current().nextLong());
-        write(directory.resolve("tokens.csv"), token + ",bench,bench,\"system:masters\"\n");
+        writeFile(directory.resolve("tokens.csv"), token + ",bench,bench,\"system:masters\"\n");
         return token;
     }
 
     private void measureCold(boolean custom) {
         SampleObjects samples = SampleObjects.of(custom);
         String token = createToken();
-        try (ServerProcess server = startMeasured(custom);
-                LoadTarget target = target(server, token)) {
-            measureFirstResponse(target, "/api/v1/namespaces", server, davitResults, Measurement.READY_NEW);
-            settle();
+        try (ServerProcess server = startServerUnderTest(custom);
+                LoadTarget target = newLoadTarget(server, token)) {
+            measureFirstResponse(target, "/api/v1/namespaces", server, davitResults, Measurement.STARTUP_EMPTY);
+            waitForServerToSettle();
             TurnScheduler turns = new TurnScheduler(options.peer() == null ? 1 : 2);
-            Suite suite = new Suite(target, samples, options, options.objects(), turns, progress, () -> 0);
-            BenchResults measured = runWithPeer(suite, samples, turns, Suite::runCold);
+            BenchSuite suite = new BenchSuite(target, samples, options, options.objects(), turns, progress, () -> 0);
+            BenchResults measured = runWithPeer(suite, samples, turns, BenchSuite::runCold);
             for (Measurement figure : Measurement.values()) {
                 measured.get(figure).ifPresent(value -> davitResults.put(figure, value));
             }
@@ -152,38 +152,40 @@ public final class Bench {
         String token = createToken();
         measureRestarts(token);
         measureCrds(token);
-        try (ServerProcess server = startMeasured(custom);
-                LoadTarget target = target(server, token)) {
-            measureFirstResponse(target, "/api/v1/namespaces", server, davitResults, Measurement.READY_NEW);
-            settle();
+        try (ServerProcess server = startServerUnderTest(custom);
+                LoadTarget target = newLoadTarget(server, token)) {
+            measureFirstResponse(target, "/api/v1/namespaces", server, davitResults, Measurement.STARTUP_EMPTY);
+            waitForServerToSettle();
             davitResults.put(Measurement.MEMORY_IDLE, server.usage().residentBytes() / 1e6);
             baselineResults.put(Measurement.MEMORY_IDLE, raw.usage().residentBytes() / 1e6);
             TurnScheduler turns = new TurnScheduler(options.peer() == null ? 1 : 2);
-            Suite suite = new Suite(
+            BenchSuite suite = new BenchSuite(
                     target, samples, options, options.objects(), turns, progress, () -> Heap.liveBytes(server.pid()));
-            BenchResults measured = runWithPeer(suite, samples, turns, Suite::run);
+            BenchResults measured = runWithPeer(suite, samples, turns, BenchSuite::run);
             for (Measurement figure : Measurement.values()) {
                 measured.get(figure).ifPresent(value -> davitResults.put(figure, value));
                 suite.smallStoreResults().get(figure).ifPresent(value -> baselineResults.put(figure, value));
             }
             davitResults.put(
-                    Measurement.LONGEST_STOP,
-                    GcPauses.maxPauseMillis(read(directory.resolve("gc.log")).lines()));
-            double bytesPerObject = davitResults.get(Measurement.LIST_SIZE).orElseThrow() * 1e6 / suite.objects();
-            baselineResults.put(Measurement.MEMORY_OBJECT, bytesPerObject);
+                    Measurement.LONGEST_GC_PAUSE,
+                    GcPauses.maxPauseMillis(
+                            readFile(directory.resolve("gc.log")).lines()));
+            double bytesPerObject = davitResults.get(Measurement.LIST_SIZE).orElseThrow() * 1e6 / suite.objectCount();
+            baselineResults.put(Measurement.HEAP_PER_OBJECT, bytesPerObject);
         }
         progress.println("  restarting with all objects");
-        try (ServerProcess server = startMeasured(custom);
-                LoadTarget target = target(server, token)) {
-            target.read(samples.collection()).block(LONG_TIMEOUT);
-            settle();
+        try (ServerProcess server = startServerUnderTest(custom);
+                LoadTarget target = newLoadTarget(server, token)) {
+            target.read(samples.collectionPath()).block(LONG_TIMEOUT);
+            waitForServerToSettle();
             davitResults.put(Measurement.MEMORY_RESTARTED, server.usage().residentBytes() / 1e6);
         }
         measureBaseline(raw, rawTarget, (int)
-                baselineResults.get(Measurement.MEMORY_OBJECT).orElseThrow());
+                baselineResults.get(Measurement.HEAP_PER_OBJECT).orElseThrow());
     }
 
-    private BenchResults runWithPeer(Suite suite, SampleObjects samples, TurnScheduler turns, Consumer<Suite> load) {
+    private BenchResults runWithPeer(
+            BenchSuite suite, SampleObjects samples, TurnScheduler turns, Consumer<BenchSuite> load) {
         BenchOptions.Peer other = options.peer();
         if (other == null) {
             load.accept(suite);
@@ -202,12 +204,12 @@ public final class Bench {
     private void measureCrds(String token) {
         progress.println("  " + options.crds() + " large CRDs");
         try (ServerProcess server = startDavit(directory.resolve("definitions"));
-                LoadTarget target = target(server, token)) {
+                LoadTarget target = newLoadTarget(server, token)) {
             new LargeCrds().create(target, options.crds());
-            settle();
-            settle(); // the garbage collector first waits for the process to be idle
-            davitResults.put(Measurement.MEMORY_DEFINITIONS, server.usage().residentBytes() / 1e6);
-            davitResults.put(Measurement.DEFINITIONS, options.crds());
+            waitForServerToSettle();
+            waitForServerToSettle(); // the garbage collector first waits for the process to be idle
+            davitResults.put(Measurement.MEMORY_WITH_CRDS, server.usage().residentBytes() / 1e6);
+            davitResults.put(Measurement.CRD_COUNT, options.crds());
         }
     }
 
@@ -217,16 +219,16 @@ public final class Bench {
         double[] seconds = new double[options.starts()];
         for (int start = -1; start < options.starts(); start++) {
             try (ServerProcess server = startDavit(directory.resolve("restarted"));
-                    LoadTarget target = target(server, token)) {
+                    LoadTarget target = newLoadTarget(server, token)) {
                 BenchResults once = new BenchResults();
-                measureFirstResponse(target, "/api/v1/namespaces", server, once, Measurement.READY);
+                measureFirstResponse(target, "/api/v1/namespaces", server, once, Measurement.STARTUP_WITH_DATA);
                 if (start >= 0) {
-                    seconds[start] = once.get(Measurement.READY).orElseThrow();
+                    seconds[start] = once.get(Measurement.STARTUP_WITH_DATA).orElseThrow();
                 }
             }
         }
         Arrays.sort(seconds);
-        davitResults.put(Measurement.READY, seconds[seconds.length / 2]);
+        davitResults.put(Measurement.STARTUP_WITH_DATA, seconds[seconds.length / 2]);
     }
 
     private void measureBaseline(ServerProcess raw, LoadTarget target, int objectBytes) {
@@ -262,7 +264,8 @@ public final class Bench {
                 Measurement.WATCH_EMPTY_CPU,
                 measureFanout(target, FEW_WATCHERS, options.measurementTime().dividedBy(2), line)
                         .cpuMicrosPerDelivery());
-        FanoutResults.put(baselineResults, measureFanout(target, options.watchers(), options.measurementTime(), line));
+        FanoutResults.addTo(
+                baselineResults, measureFanout(target, options.watchers(), options.measurementTime(), line));
         baselineResults.put(Measurement.MEMORY_LOADED, raw.usage().residentBytes() / 1e6);
         progress.println("  fsync baseline");
         byte[] entry = new byte[objectBytes];
@@ -275,7 +278,7 @@ public final class Bench {
                 FsyncBaseline.run(directory, entry, CLIENTS, options.measurementTime())
                         .perSecond());
         baselineResults.put(
-                Measurement.FILL,
+                Measurement.CREATE_64,
                 FsyncBaseline.run(directory, entry, CONNECTIONS, options.measurementTime())
                         .perSecond());
         useAsBaseline(Measurement.GET_HTTP2_RATE, Measurement.GET_RATE);
@@ -294,23 +297,23 @@ public final class Bench {
         baselineResults
                 .get(Measurement.CREATE_CPU)
                 .ifPresent(value -> baselineResults.put(Measurement.UPDATE_CPU, value));
-        useAsBaseline(Measurement.CREATE_RULED, Measurement.CREATE_UNRULED);
+        useAsBaseline(Measurement.CREATE_WITH_CEL_RULES, Measurement.CREATE_WITHOUT_CEL_RULES);
         useAsBaseline(Measurement.LIST_TABLE, Measurement.LIST_ALL);
         useAsBaseline(Measurement.LIST_PROTOBUF, Measurement.LIST_ALL);
         useAsBaseline(Measurement.MEMORY_RESTARTED, Measurement.MEMORY_LOADED);
-        useAsBaseline(Measurement.MEMORY_DEFINITIONS, Measurement.MEMORY_IDLE);
+        useAsBaseline(Measurement.MEMORY_WITH_CRDS, Measurement.MEMORY_IDLE);
     }
 
     /** Uses another of Davit's figures as the baseline. */
-    private void useAsBaseline(Measurement figure, Measurement other) {
-        davitResults.get(other).ifPresent(value -> baselineResults.put(figure, value));
+    private void useAsBaseline(Measurement measurement, Measurement other) {
+        davitResults.get(other).ifPresent(value -> baselineResults.put(measurement, value));
     }
 
     private static Fanout.Result measureFanout(LoadTarget target, int watchers, Duration time, byte[] line) {
         return Fanout.run(target, "/watch", watchers, time, event -> target.create("/events", line));
     }
 
-    private ServerProcess startRaw() {
+    private ServerProcess startRawServer() {
         List<String> command = new ArrayList<>(options.rawServerCommand());
         command.add(directory.resolve("raw.crt").toString());
         return ServerProcess.start(command, directory.resolve("raw.err"));
@@ -319,14 +322,14 @@ public final class Bench {
     /**
      * Starts the server under test.
      *
-     * @param alone whether to disable the controllers, which would watch every written object, to match a CRD-only
+     * @param withoutControllers whether to disable the controllers, which would watch every written object, to match a CRD-only
      *     server
      */
-    private ServerProcess startMeasured(boolean alone) {
+    private ServerProcess startServerUnderTest(boolean withoutControllers) {
         List<String> command = new ArrayList<>(options.serverCommand());
         command.add(1, "-Xlog:gc:file=" + directory.resolve("gc.log") + "::filecount=0");
         command.addAll(options.storeFlags());
-        if (alone) {
+        if (withoutControllers) {
             command.addAll(List.of("--controllers=", "--nodes=0"));
         }
         return startDavit(command, directory.resolve("data"));
@@ -350,21 +353,21 @@ public final class Bench {
         return ServerProcess.start(command, directory.resolve("davit.err"));
     }
 
-    private LoadTarget target(ServerProcess server, String token) {
+    private LoadTarget newLoadTarget(ServerProcess server, String token) {
         return new LoadTarget(
                 server.address(), token, caData(directory.resolve("kubeconfig")), CONNECTIONS, server.usage());
     }
 
     private static void measureFirstResponse(
-            LoadTarget target, String path, ServerProcess server, BenchResults figures, Measurement figure) {
+            LoadTarget target, String path, ServerProcess server, BenchResults results, Measurement measurement) {
         target.get(path).block(LoadTarget.TIMEOUT);
-        figures.put(figure, (System.nanoTime() - server.startedAt()) / 1e9);
+        results.put(measurement, (System.nanoTime() - server.startedAt()) / 1e9);
     }
 
     /** Returns the CA certificate in a kubeconfig. */
     private static @Nullable String caData(Path kubeconfig) {
         String key = "certificate-authority-data:";
-        return read(kubeconfig)
+        return readFile(kubeconfig)
                 .lines()
                 .map(String::strip)
                 .filter(line -> line.startsWith(key))
@@ -374,15 +377,15 @@ public final class Bench {
                 .orElseThrow(() -> new BenchException(kubeconfig + " contains no CA certificate"));
     }
 
-    private static void copy(BenchResults figures, Measurement from, Measurement to) {
-        figures.get(from).ifPresent(value -> figures.put(to, value));
+    private static void copyResult(BenchResults results, Measurement from, Measurement to) {
+        results.get(from).ifPresent(value -> results.put(to, value));
     }
 
     /**
      * Waits for a new server to finish its background work and release memory, before memory is measured. A short run
      * does not wait as long.
      */
-    private void settle() {
+    private void waitForServerToSettle() {
         try {
             Thread.sleep(options.measurementTime().multipliedBy(2));
         } catch (InterruptedException e) {
@@ -391,7 +394,7 @@ public final class Bench {
         }
     }
 
-    private static String read(Path file) {
+    private static String readFile(Path file) {
         try {
             return Files.readString(file);
         } catch (IOException e) {
@@ -399,7 +402,7 @@ public final class Bench {
         }
     }
 
-    private static void write(Path file, String text) {
+    private static void writeFile(Path file, String text) {
         try {
             Files.writeString(file, text);
         } catch (IOException e) {

@@ -8,7 +8,7 @@ import reactor.util.retry.Retry;
 /** Creates namespaced CRDs with the single version {@code v1}. */
 final class BenchCrds {
 
-    static final String COLLECTION = "/apis/apiextensions.k8s.io/v1/customresourcedefinitions";
+    static final String CRDS_PATH = "/apis/apiextensions.k8s.io/v1/customresourcedefinitions";
 
     private BenchCrds() {}
 
@@ -18,18 +18,18 @@ final class BenchCrds {
                 {"apiVersion":"apiextensions.k8s.io/v1","kind":"CustomResourceDefinition","metadata":{"name":"%1$s.%2$s"},\
                 "spec":{"group":"%2$s","scope":"Namespaced","names":{"plural":"%1$s","kind":"%3$s"},"versions":[{"name":"v1",\
                 "served":true,"storage":true,"schema":{"openAPIV3Schema":%4$s}}]}}""".formatted(plural(kind), group, kind, schema);
-        target.create(COLLECTION, definition.getBytes(StandardCharsets.UTF_8)).block(LoadTarget.TIMEOUT);
-        target.get(collection(group, kind, "default"))
+        target.create(CRDS_PATH, definition.getBytes(StandardCharsets.UTF_8)).block(LoadTarget.TIMEOUT);
+        target.get(collectionPath(group, kind, "default"))
                 .retryWhen(Retry.fixedDelay(1000, Duration.ofMillis(10)))
                 .block(LoadTarget.TIMEOUT);
     }
 
-    static String path(String group, String kind) {
-        return COLLECTION + "/" + plural(kind) + "." + group;
+    static String crdPath(String group, String kind) {
+        return CRDS_PATH + "/" + plural(kind) + "." + group;
     }
 
     /** Returns the collection path of a kind. */
-    static String collection(String group, String kind, String namespace) {
+    static String collectionPath(String group, String kind, String namespace) {
         return "/apis/" + group + "/v1/namespaces/" + namespace + "/" + plural(kind);
     }
 

@@ -10,14 +10,14 @@ final class BenchResults {
     private final Map<Measurement, Double> values = new EnumMap<>(Measurement.class);
 
     /** Stores a value. A non-finite value means that it was not measured. */
-    void put(Measurement figure, double value) {
+    void put(Measurement measurement, double value) {
         if (Double.isFinite(value)) {
-            values.put(figure, value);
+            values.put(measurement, value);
         }
     }
 
-    OptionalDouble get(Measurement figure) {
-        Double value = values.get(figure);
+    OptionalDouble get(Measurement measurement) {
+        Double value = values.get(measurement);
         return value == null ? OptionalDouble.empty() : OptionalDouble.of(value);
     }
 }

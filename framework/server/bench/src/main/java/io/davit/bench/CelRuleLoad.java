@@ -24,7 +24,7 @@ final class CelRuleLoad {
     private final LoadTarget target;
     private final String namespace;
     private final String group;
-    private final AtomicInteger created = new AtomicInteger();
+    private final AtomicInteger createdCount = new AtomicInteger();
 
     CelRuleLoad(LoadTarget target, SampleObjects samples) {
         this.target = target;
@@ -33,44 +33,46 @@ final class CelRuleLoad {
     }
 
     /** Measures both rates and adds them to the figures. */
-    void run(BenchResults figures, int clients, Duration slice) {
+    void run(BenchResults results, int clients, Duration slice) {
         createCrd("Plain", 0);
         createCrd("Ruled", RULES);
         Duration roundDuration = slice.dividedBy(ROUNDS);
-        create("Plain", clients, slice.dividedBy(2));
-        create("Ruled", clients, slice.dividedBy(2));
+        measureCreateRate("Plain", clients, slice.dividedBy(2));
+        measureCreateRate("Ruled", clients, slice.dividedBy(2));
         List<Double> plain = new ArrayList<>();
         List<Double> ruled = new ArrayList<>();
         for (int i = 0; i < ROUNDS; i++) {
-            plain.add(create("Plain", clients, roundDuration));
-            ruled.add(create("Ruled", clients, roundDuration));
+            plain.add(measureCreateRate("Plain", clients, roundDuration));
+            ruled.add(measureCreateRate("Ruled", clients, roundDuration));
         }
-        figures.put(Measurement.CREATE_UNRULED, median(plain));
-        figures.put(Measurement.CREATE_RULED, median(ruled));
+        results.put(Measurement.CREATE_WITHOUT_CEL_RULES, median(plain));
+        results.put(Measurement.CREATE_WITH_CEL_RULES, median(ruled));
     }
 
     /** Returns the collection paths. */
     Stream<String> collectionPaths() {
-        return KINDS.stream().map(this::objects);
+        return KINDS.stream().map(this::collectionPath);
     }
 
     Stream<String> crdPaths() {
-        return KINDS.stream().map(kind -> BenchCrds.path(group, kind));
+        return KINDS.stream().map(kind -> BenchCrds.crdPath(group, kind));
     }
 
-    private double create(String kind, int clients, Duration time) {
-        return ClosedLoopLoad.run(target.usage(), clients, time, client -> target.create(objects(kind), object(kind)))
+    private double measureCreateRate(String kind, int clients, Duration time) {
+        return ClosedLoopLoad.run(
+                        target.usage(), clients, time, client -> target.create(collectionPath(kind), newObject(kind)))
                 .perSecond();
     }
 
-    private String objects(String kind) {
-        return BenchCrds.collection(group, kind, namespace);
+    private String collectionPath(String kind) {
+        return BenchCrds.collectionPath(group, kind, namespace);
     }
 
-    private byte[] object(String kind) {
+    private byte[] newObject(String kind) {
         return """
                 {"apiVersion":"%s/v1","kind":"%s","metadata":{"name":"object-%d"},\
-                "spec":{"replicas":3,"image":"registry.example.com/app:1.0","ports":[80,443],"tags":{"tier":"a"},"text":"%s"}}""".formatted(group, kind, created.getAndIncrement(), PADDING).getBytes(StandardCharsets.UTF_8);
+                "spec":{"replicas":3,"image":"registry.example.com/app:1.0","ports":[80,443],"tags":{"tier":"a"},"text":"%s"}}""".formatted(group, kind, createdCount.getAndIncrement(), PADDING)
+                .getBytes(StandardCharsets.UTF_8);
     }
 
     private void createCrd(String kind, int rules) {

@@ -38,14 +38,14 @@ final class Fanout {
      * The result of a run.
      *
      * @param eventLatency the latency of each event, from sending the write until the last watcher received it
-     * @param expected the expected number of deliveries
-     * @param delivered the actual number of deliveries
+     * @param expectedDeliveries the expected number of deliveries
+     * @param deliveries the actual number of deliveries
      * @param connectionBytes server memory per connection
      */
-    record Result(LoadResult eventLatency, long expected, long delivered, long connectionBytes) {
+    record Result(LoadResult eventLatency, long expectedDeliveries, long deliveries, long connectionBytes) {
 
         double cpuMicrosPerDelivery() {
-            return delivered == 0 ? 0 : eventLatency.cpu().toNanos() / 1e3 / delivered;
+            return deliveries == 0 ? 0 : eventLatency.cpu().toNanos() / 1e3 / deliveries;
         }
     }
 
@@ -59,7 +59,7 @@ final class Fanout {
         int events = (int) Math.max(1, time.toMillis() * EVENTS_PER_SECOND / 1000);
         Arrivals arrivals = new Arrivals(events, watchers);
         long memoryBefore = target.usage().residentBytes();
-        ConnectionProvider connections = LoadTarget.connections("watchers", watchers);
+        ConnectionProvider connections = LoadTarget.newConnectionProvider("watchers", watchers);
         Disposable.Composite streams = Disposables.composite();
         try {
             HttpClient client = target.client(connections);
@@ -97,7 +97,7 @@ final class Fanout {
         return new Result(
                 new LoadResult(events, elapsed, cpu, arrivals.lastArrivalLatencies()),
                 (long) events * watchers,
-                arrivals.delivered(),
+                arrivals.deliveries(),
                 memory);
     }
 
@@ -110,7 +110,7 @@ final class Fanout {
                         return Mono.error(new BenchException(
                                 "a watch failed with HTTP " + response.status().code()));
                     }
-                    arrivals.opened();
+                    arrivals.recordOpen();
                     return body.doOnNext(part -> countLines(part, lines, arrivals));
                 })
                 .subscribe(part -> {}, arrivals::recordFailure);
@@ -141,8 +141,8 @@ final class Fanout {
         private final long[] sendTimes;
         private final AtomicLongArray lastArrivals;
         private final AtomicIntegerArray counts;
-        private final AtomicLong delivered = new AtomicLong();
-        private final Semaphore opened = new Semaphore(0);
+        private final AtomicLong deliveries = new AtomicLong();
+        private final Semaphore openedWatches = new Semaphore(0);
         private final CountDownLatch pendingEvents;
         private final AtomicReference<@Nullable Throwable> failure = new AtomicReference<>();
 
@@ -154,8 +154,8 @@ final class Fanout {
             this.pendingEvents = new CountDownLatch(events);
         }
 
-        void opened() {
-            opened.release();
+        void recordOpen() {
+            openedWatches.release();
         }
 
         void recordSend(int event) {
@@ -166,7 +166,7 @@ final class Fanout {
             if (event >= sendTimes.length) {
                 return;
             }
-            delivered.incrementAndGet();
+            deliveries.incrementAndGet();
             lastArrivals.accumulateAndGet(event, time, Math::max);
             if (counts.incrementAndGet(event) == watchers) {
                 pendingEvents.countDown();
@@ -175,14 +175,14 @@ final class Fanout {
 
         void recordFailure(Throwable thrown) {
             failure.compareAndSet(null, thrown);
-            opened.release(watchers);
+            openedWatches.release(watchers);
         }
 
         /** Waits until the given number of watches are open. Later ones have not been started yet. */
         void awaitOpen(int count) {
             boolean all;
             try {
-                all = opened.tryAcquire(count, LoadTarget.TIMEOUT.toSeconds(), TimeUnit.SECONDS);
+                all = openedWatches.tryAcquire(count, LoadTarget.TIMEOUT.toSeconds(), TimeUnit.SECONDS);
             } catch (InterruptedException e) {
                 Thread.currentThread().interrupt();
                 throw new BenchException("interrupted", e);
@@ -192,10 +192,10 @@ final class Fanout {
                 throw new BenchException("a watch could not be opened: " + thrown.getMessage(), thrown);
             }
             if (!all) {
-                throw new BenchException("only " + opened.availablePermits() + " of " + count
+                throw new BenchException("only " + openedWatches.availablePermits() + " of " + count
                         + " watches opened within " + LoadTarget.TIMEOUT.toSeconds() + " s");
             }
-            opened.release(count);
+            openedWatches.release(count);
         }
 
         /** Waits for all events or a timeout. Missing events show up in the delivery count. */
@@ -203,8 +203,8 @@ final class Fanout {
             await(pendingEvents);
         }
 
-        long delivered() {
-            return delivered.get();
+        long deliveries() {
+            return deliveries.get();
         }
 
         long[] lastArrivalLatencies() {

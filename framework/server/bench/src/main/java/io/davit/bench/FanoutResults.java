@@ -5,13 +5,13 @@ final class FanoutResults {
 
     private FanoutResults() {}
 
-    static void put(BenchResults figures, Fanout.Result result) {
-        figures.put(Measurement.WATCH_LAST, result.eventLatency().percentile(0.5));
-        figures.put(Measurement.WATCH_LAST_P99, result.eventLatency().percentile(0.99));
-        figures.put(Measurement.WATCH_LOST, result.expected() - result.delivered());
+    static void addTo(BenchResults results, Fanout.Result result) {
+        results.put(Measurement.WATCH_LATENCY, result.eventLatency().percentile(0.5));
+        results.put(Measurement.WATCH_LATENCY_P99, result.eventLatency().percentile(0.99));
+        results.put(Measurement.WATCH_LOST_EVENTS, result.expectedDeliveries() - result.deliveries());
         if (!result.eventLatency().cpu().isZero()) {
-            figures.put(Measurement.WATCH_CPU, result.cpuMicrosPerDelivery());
-            figures.put(Measurement.WATCH_MEMORY, result.connectionBytes() / 1e3);
+            results.put(Measurement.WATCH_CPU, result.cpuMicrosPerDelivery());
+            results.put(Measurement.WATCH_MEMORY, result.connectionBytes() / 1e3);
         }
     }
 }

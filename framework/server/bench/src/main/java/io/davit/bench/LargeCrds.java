@@ -26,7 +26,7 @@ final class LargeCrds {
             BenchCrds.create(target, group, kind, schema());
             String object = """
                     {"apiVersion":"%s/v1","kind":"%s","metadata":{"name":"one"},"spec":{"section0":{"part0":{"field0":"a"}}}}""".formatted(group, kind);
-            target.create(BenchCrds.collection(group, kind, "default"), object.getBytes(StandardCharsets.UTF_8))
+            target.create(BenchCrds.collectionPath(group, kind, "default"), object.getBytes(StandardCharsets.UTF_8))
                     .block(LoadTarget.TIMEOUT);
         }
         target.read("/apis").block(LoadTarget.TIMEOUT);
@@ -34,23 +34,23 @@ final class LargeCrds {
     }
 
     private String schema() {
-        return "{\"type\":\"object\",\"properties\":{\"spec\":" + object("section", SECTIONS, "") + "}}";
+        return "{\"type\":\"object\",\"properties\":{\"spec\":" + objectSchema("section", SECTIONS, "") + "}}";
     }
 
-    private String object(String name, int count, String more) {
+    private String objectSchema(String name, int count, String more) {
         return IntStream.range(0, count)
-                .mapToObj(number -> "\"" + name + number + "\":" + member(name))
+                .mapToObj(number -> "\"" + name + number + "\":" + propertySchema(name))
                 .collect(Collectors.joining(",", "{\"type\":\"object\"," + more + "\"properties\":{", "}}"));
     }
 
-    private String member(String name) {
+    private String propertySchema(String name) {
         return switch (name) {
             case "section" ->
-                object(
+                objectSchema(
                         "part",
                         PARTS,
                         "\"x-kubernetes-validations\":[{\"rule\":\"has(self.part0) || has(self.part1)\"}],");
-            case "part" -> object("field", FIELDS, "");
+            case "part" -> objectSchema("field", FIELDS, "");
             default -> "{\"type\":\"string\",\"description\":\"" + description() + "\"}";
         };
     }

@@ -41,7 +41,7 @@ final class LoadTarget implements AutoCloseable {
     private final SslContext tls;
     private final ConnectionProvider connections;
     private final HttpClient client;
-    private final ConnectionProvider singleConnection = connections("bench-http2", 1);
+    private final ConnectionProvider singleConnection = newConnectionProvider("bench-http2", 1);
     private final HttpClient http2Client;
     private final ProcessUsage usage;
 
@@ -57,7 +57,7 @@ final class LoadTarget implements AutoCloseable {
         this.token = credentials.token();
         this.tls = tls(tlsOf(credentials));
         this.usage = usage;
-        this.connections = connections("bench", clients);
+        this.connections = newConnectionProvider("bench", clients);
         this.client = client(connections);
         SslContext multiplexed = tls(tlsOf(credentials).applicationProtocolConfig(HTTP2));
         this.http2Client = client(singleConnection)
@@ -65,7 +65,7 @@ final class LoadTarget implements AutoCloseable {
                 .secure(spec -> spec.sslContext(multiplexed).handshakeTimeout(TIMEOUT));
     }
 
-    static ConnectionProvider connections(String name, int max) {
+    static ConnectionProvider newConnectionProvider(String name, int max) {
         return ConnectionProvider.builder(name)
                 .maxConnections(max)
                 .pendingAcquireMaxCount(-1)
@@ -101,11 +101,13 @@ final class LoadTarget implements AutoCloseable {
         return get(http2Client, path);
     }
 
-    private static Mono<byte[]> get(HttpClient by, String path) {
-        return by.get()
+    private static Mono<byte[]> get(HttpClient httpClient, String path) {
+        return httpClient
+                .get()
                 .uri(path)
-                .responseSingle((response, body) -> expect(response.status().code(), 200, path)
-                        .then(body.asByteArray().defaultIfEmpty(new byte[0])));
+                .responseSingle(
+                        (response, body) -> expectStatus(response.status().code(), 200, path)
+                                .then(body.asByteArray().defaultIfEmpty(new byte[0])));
     }
 
     /** Sends a GET, expects 200 and returns the length of the discarded body. */
@@ -125,15 +127,16 @@ final class LoadTarget implements AutoCloseable {
                         body.then(Mono.just(response.status().code())))
                 .block(TIMEOUT);
         if (code == null || (code != 200 && code != 404)) {
-            throw unexpected(code == null ? 0 : code, address + path, "");
+            throw unexpectedStatus(code == null ? 0 : code, address + path, "");
         }
         return code == 200;
     }
 
-    private static Mono<Long> read(HttpClient by, String path) {
-        return by.get()
+    private static Mono<Long> read(HttpClient httpClient, String path) {
+        return httpClient
+                .get()
                 .uri(path)
-                .response((response, body) -> expect(response.status().code(), 200, path)
+                .response((response, body) -> expectStatus(response.status().code(), 200, path)
                         .thenMany(body.map(part -> (long) part.readableBytes())))
                 .reduce(0L, Long::sum);
     }
@@ -153,7 +156,7 @@ final class LoadTarget implements AutoCloseable {
                 .uri(path)
                 .send(Mono.fromSupplier(() -> Unpooled.wrappedBuffer(object)))
                 .responseSingle((response, body) ->
-                        expect(response.status().code(), 200, path).then(body.asByteArray()));
+                        expectStatus(response.status().code(), 200, path).then(body.asByteArray()));
     }
 
     /** Sends a server-side apply, which creates or updates the object. */
@@ -164,17 +167,18 @@ final class LoadTarget implements AutoCloseable {
     }
 
     private static Mono<Void> send(
-            HttpClient by, HttpMethod method, String path, byte[] object, List<Integer> desired) {
-        return by.request(method)
+            HttpClient httpClient, HttpMethod method, String path, byte[] object, List<Integer> expectedStatus) {
+        return httpClient
+                .request(method)
                 .uri(path)
                 .send(Mono.fromSupplier(() -> Unpooled.wrappedBuffer(object)))
                 .responseSingle((response, body) ->
-                        desired.contains(response.status().code())
+                        expectedStatus.contains(response.status().code())
                                 ? body.then()
                                 : body.asString()
                                         .defaultIfEmpty("")
-                                        .flatMap(text -> Mono.error(
-                                                unexpected(response.status().code(), path, text))));
+                                        .flatMap(text -> Mono.error(unexpectedStatus(
+                                                response.status().code(), path, text))));
     }
 
     /** Sends a DELETE and returns the status code, ignoring the body. */
@@ -192,11 +196,11 @@ final class LoadTarget implements AutoCloseable {
         singleConnection.disposeLater().block(TIMEOUT);
     }
 
-    private static Mono<Void> expect(int code, int desired, String path) {
-        return code == desired ? Mono.empty() : Mono.error(unexpected(code, path, ""));
+    private static Mono<Void> expectStatus(int code, int expectedStatus, String path) {
+        return code == expectedStatus ? Mono.empty() : Mono.error(unexpectedStatus(code, path, ""));
     }
 
-    private static BenchException unexpected(int code, String path, String text) {
+    private static BenchException unexpectedStatus(int code, String path, String text) {
         return new BenchException(path + " returned HTTP " + code + (text.isEmpty() ? "" : ": " + text.strip()));
     }
 

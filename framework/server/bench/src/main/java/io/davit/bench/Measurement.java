@@ -2,8 +2,8 @@ package io.davit.bench;
 
 /** The measured figures, in table order. */
 enum Measurement {
-    READY_NEW("startup, empty data directory", "s", "raw server"),
-    READY("startup, existing data", "s", "raw server"),
+    STARTUP_EMPTY("startup, empty data directory", "s", "raw server"),
+    STARTUP_WITH_DATA("startup, existing data", "s", "raw server"),
     MEMORY_IDLE("memory, idle", "MB", "raw server"),
     CREATE_COLD_1("create, 1 client, cold", "/s", ""),
     CREATE_COLD_16("create, 16 clients, cold", "/s", ""),
@@ -16,7 +16,7 @@ enum Measurement {
     CREATE_1("create, 1 client", "/s", "append + fsync"),
     CREATE_16("create, 16 clients", "/s", "16 per fsync"),
     CREATE_CPU("  per server-CPU-second", "/s", "raw server"),
-    FILL("create, 64 clients", "/s", "64 per fsync"),
+    CREATE_64("create, 64 clients", "/s", "64 per fsync"),
     UPDATE_16("update, 16 clients", "/s", "16 per fsync"),
     UPDATE_CPU("  per server-CPU-second", "/s", "raw server"),
     APPLY_16("server-side apply, 16 clients", "/s", "update"),
@@ -36,22 +36,22 @@ enum Measurement {
     CREATE_FULL_1("create, 1 client, when full", "/s", "when empty"),
     GET_COST("CPU of a GET, when full", "µs", "before the fill"),
     CREATE_COST("CPU of a create, when full", "µs", "before the fill"),
-    COST_OBJECTS("  objects stored", "", "before the fill"),
+    STORED_OBJECTS("  objects stored", "", "before the fill"),
     WATCH_EMPTY_CPU("watch, 100 connections: per delivery", "µs", "raw server"),
     WATCH_FULL_CPU("  when full", "µs", "when empty"),
-    CREATE_UNRULED("create of a custom resource, 16 clients", "/s", ""),
-    CREATE_RULED("  with ten CEL rules", "/s", "without rules"),
-    WATCH_LAST("watch: latency to the last watcher", "ms", "raw server"),
-    WATCH_LAST_P99("  p99 latency", "ms", "raw server"),
+    CREATE_WITHOUT_CEL_RULES("create of a custom resource, 16 clients", "/s", ""),
+    CREATE_WITH_CEL_RULES("  with ten CEL rules", "/s", "without rules"),
+    WATCH_LATENCY("watch: latency to the last watcher", "ms", "raw server"),
+    WATCH_LATENCY_P99("  p99 latency", "ms", "raw server"),
     WATCH_CPU("  CPU per delivery", "µs", "raw server"),
     WATCH_MEMORY("  memory per connection", "KB", "raw server"),
-    WATCH_LOST("  events lost", "", ""),
+    WATCH_LOST_EVENTS("  events lost", "", ""),
     MEMORY_LOADED("memory, after the load", "MB", "raw server"),
     MEMORY_RESTARTED("  after a restart and a LIST", "MB", "before"),
-    MEMORY_OBJECT("live heap per stored object", "bytes", "its JSON"),
-    LONGEST_STOP("longest GC pause", "ms", ""),
-    MEMORY_DEFINITIONS("memory with large CRDs", "MB", "idle"),
-    DEFINITIONS("  CRDs of 130 KB each", "", "");
+    HEAP_PER_OBJECT("live heap per stored object", "bytes", "its JSON"),
+    LONGEST_GC_PAUSE("longest GC pause", "ms", ""),
+    MEMORY_WITH_CRDS("memory with large CRDs", "MB", "idle"),
+    CRD_COUNT("  CRDs of 130 KB each", "", "");
 
     private final String title;
     private final String unit;

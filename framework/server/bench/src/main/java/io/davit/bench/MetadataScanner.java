@@ -12,15 +12,15 @@ final class MetadataScanner {
 
     /** The token for the next page of a list; empty on the last one. */
     static String continueToken(byte[] list) {
-        return value(listMetadata(list), "continue");
+        return fieldValue(listMetadata(list), "continue");
     }
 
     static String listResourceVersion(byte[] list) {
-        return value(listMetadata(list), "resourceVersion");
+        return fieldValue(listMetadata(list), "resourceVersion");
     }
 
     static String objectResourceVersion(byte[] object) {
-        return value(new String(object, StandardCharsets.ISO_8859_1), "resourceVersion");
+        return fieldValue(new String(object, StandardCharsets.ISO_8859_1), "resourceVersion");
     }
 
     /** kube-apiserver sorts the fields of custom resource lists, so their metadata follows the items. */
@@ -36,7 +36,7 @@ final class MetadataScanner {
         return tail.substring(Math.max(0, tail.lastIndexOf(METADATA)));
     }
 
-    private static String value(String text, String field) {
+    private static String fieldValue(String text, String field) {
         String key = "\"" + field + "\":\"";
         int start = text.indexOf(key);
         return start < 0 ? "" : text.substring(start + key.length(), text.indexOf('"', start + key.length()));

@@ -10,15 +10,15 @@ import java.util.stream.IntStream;
 /** The objects that are written: ConfigMaps of about 1.5 KB as stored, a usual size. Their values are random, so that compression cannot remove them. */
 final class Payload {
 
-    private static final int SETTINGS = 30;
+    private static final int SETTINGS_PER_FILE = 30;
     private static final List<String> FILES =
-            IntStream.range(0, 4096).mapToObj(Payload::file).toList();
+            IntStream.range(0, 4096).mapToObj(Payload::propertiesFile).toList();
 
     private Payload() {}
 
-    private static String file(int seed) {
+    private static String propertiesFile(int seed) {
         SplittableRandom random = new SplittableRandom(seed);
-        return IntStream.range(0, SETTINGS)
+        return IntStream.range(0, SETTINGS_PER_FILE)
                 .mapToObj(line -> "app.setting" + (10 + random.nextInt(90)) + "="
                         + HexFormat.of().toHexDigits(random.nextLong()) + "\\n")
                 .collect(Collectors.joining());
@@ -29,11 +29,11 @@ final class Payload {
      *
      * @param resourceVersion the version of the object to replace; empty for an unconditional write
      */
-    static byte[] configMap(String name, int edition, String resourceVersion) {
+    static byte[] configMap(String name, int generation, String resourceVersion) {
         String version = resourceVersion.isEmpty() ? "" : "\"resourceVersion\":\"" + resourceVersion + "\",";
         return new String(configMap(name), StandardCharsets.UTF_8)
                 .replace("\"metadata\":{", "\"metadata\":{" + version)
-                .replace("\"data\":{", "\"data\":{\"edition\":\"" + edition + "\",")
+                .replace("\"data\":{", "\"data\":{\"edition\":\"" + generation + "\",")
                 .getBytes(StandardCharsets.UTF_8);
     }
 

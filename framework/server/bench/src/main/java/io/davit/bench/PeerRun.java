@@ -6,7 +6,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 
-/** Runs the {@link Suite} against the peer, in alternating turns with Davit, and deletes its objects afterward. */
+/** Runs the {@link BenchSuite} against the peer, in alternating turns with Davit, and deletes its objects afterward. */
 final class PeerRun implements AutoCloseable {
 
     /** A million objects would keep a peer busy for an hour, half of it on cleanup. */
@@ -14,7 +14,7 @@ final class PeerRun implements AutoCloseable {
 
     private final StringBuilder problems = new StringBuilder();
     private final LoadTarget target;
-    private final Suite suite;
+    private final BenchSuite suite;
     private final TurnScheduler turns;
     private final PrintStream progress;
     private final CompletableFuture<Void> completion;
@@ -26,19 +26,19 @@ final class PeerRun implements AutoCloseable {
             BenchOptions options,
             TurnScheduler turns,
             PrintStream progress,
-            Consumer<Suite> load) {
+            Consumer<BenchSuite> load) {
         this.turns = turns;
         this.progress = progress;
-        this.target =
-                new LoadTarget(peer.address(), peer.credentials(), Suite.FILL_CLIENTS, new ProcessUsage(peer.pids()));
+        this.target = new LoadTarget(
+                peer.address(), peer.credentials(), BenchSuite.FILL_CLIENTS, new ProcessUsage(peer.pids()));
         PrintStream nullOutput = new PrintStream(OutputStream.nullOutputStream(), false, StandardCharsets.UTF_8);
-        this.suite = new Suite(
+        this.suite = new BenchSuite(
                 target, samples, options, Math.min(options.objects(), MAX_OBJECTS), turns, nullOutput, () -> 0);
         this.completion = CompletableFuture.runAsync(
                 () -> measure(load), Thread.ofPlatform().name("peer")::start);
     }
 
-    private void measure(Consumer<Suite> load) {
+    private void measure(Consumer<BenchSuite> load) {
         long idle = target.usage().residentBytes();
         if (idle > 0) {
             suite.results().put(Measurement.MEMORY_IDLE, idle / 1e6);

@@ -9,7 +9,7 @@ final class ResultTable {
 
     private ResultTable() {}
 
-    static String of(BenchResults davit, BenchResults baseline, @Nullable BenchResults peer) {
+    static String render(BenchResults davit, BenchResults baseline, @Nullable BenchResults peer) {
         StringBuilder text = new StringBuilder();
         appendLine(
                 text,

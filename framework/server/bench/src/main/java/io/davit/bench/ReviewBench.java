@@ -17,7 +17,7 @@ import java.util.function.ToDoubleFunction;
  */
 public final class ReviewBench {
 
-    private static final String RAW = "raw server";
+    private static final String RAW_SERVER_TITLE = "raw server";
     private static final int CLIENTS = 16;
     private static final int WARMUP_ROUNDS = 4;
     private static final int ROUNDS = 5;
@@ -43,12 +43,12 @@ public final class ReviewBench {
                 if (i == 0) {
                     rounds.clear();
                 }
-                add(
+                addRound(
                         rounds,
-                        RAW,
+                        RAW_SERVER_TITLE,
                         ClosedLoopLoad.run(
                                 baseline.usage(), CLIENTS, roundDuration, client -> baseline.review("/", review)));
-                webhooks.forEach((title, url) -> add(
+                webhooks.forEach((title, url) -> addRound(
                         rounds,
                         title,
                         ClosedLoopLoad.run(
@@ -58,7 +58,7 @@ public final class ReviewBench {
                                 client -> target.review(url.getPath(), review))));
             }
         }
-        double rawRate = median(rounds.getOrDefault(RAW, List.of()), LoadResult::perSecond);
+        double rawRate = median(rounds.getOrDefault(RAW_SERVER_TITLE, List.of()), LoadResult::perSecond);
         StringBuilder table = new StringBuilder(String.format(
                 Locale.ROOT,
                 "%-28s %13s %7s %11s %9s%n",
@@ -71,7 +71,7 @@ public final class ReviewBench {
         return table.toString();
     }
 
-    private static void add(Map<String, List<LoadResult>> rounds, String title, LoadResult loadResult) {
+    private static void addRound(Map<String, List<LoadResult>> rounds, String title, LoadResult loadResult) {
         rounds.computeIfAbsent(title, any -> new ArrayList<>()).add(loadResult);
     }
 

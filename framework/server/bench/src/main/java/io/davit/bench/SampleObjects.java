@@ -7,9 +7,9 @@ import java.util.List;
  * The objects of one run: ConfigMaps, or custom resources of the same size for CRD-only servers.
  *
  * @param run a unique name for the run
- * @param custom whether they are custom resources
+ * @param usesCustomResources whether they are custom resources
  */
-record SampleObjects(String run, boolean custom) {
+record SampleObjects(String run, boolean usesCustomResources) {
 
     private static final String NAMESPACES = "/api/v1/namespaces";
     private static final String SCHEMA = """
@@ -21,7 +21,7 @@ record SampleObjects(String run, boolean custom) {
 
     /** A CRD-only server cannot create namespaces, so custom resources use one that every cluster has. */
     String namespace() {
-        return custom ? "default" : run;
+        return usesCustomResources ? "default" : run;
     }
 
     /** The API group of this run's custom resources. */
@@ -31,7 +31,7 @@ record SampleObjects(String run, boolean custom) {
 
     /** Creates the namespaces or CRDs. */
     void prepare(LoadTarget target) {
-        if (custom) {
+        if (usesCustomResources) {
             BenchCrds.create(target, group(), "Sample", SCHEMA);
             BenchCrds.create(target, group(), "Signal", SCHEMA);
         } else {
@@ -42,20 +42,22 @@ record SampleObjects(String run, boolean custom) {
 
     /** Returns the paths of the objects that {@link #prepare} creates. */
     List<String> preparedPaths() {
-        return custom
-                ? List.of(BenchCrds.path(group(), "Sample"), BenchCrds.path(group(), "Signal"))
+        return usesCustomResources
+                ? List.of(BenchCrds.crdPath(group(), "Sample"), BenchCrds.crdPath(group(), "Signal"))
                 : List.of(NAMESPACES + "/" + run, NAMESPACES + "/" + run + "-watched");
     }
 
     /** The collection that is filled, read and listed. */
-    String collection() {
-        return custom ? BenchCrds.collection(group(), "Sample", namespace()) : NAMESPACES + "/" + run + "/configmaps";
+    String collectionPath() {
+        return usesCustomResources
+                ? BenchCrds.collectionPath(group(), "Sample", namespace())
+                : NAMESPACES + "/" + run + "/configmaps";
     }
 
     /** The collection that is watched. */
     String watchPath() {
-        return custom
-                ? BenchCrds.collection(group(), "Signal", namespace())
+        return usesCustomResources
+                ? BenchCrds.collectionPath(group(), "Signal", namespace())
                 : NAMESPACES + "/" + run + "-watched/configmaps";
     }
 
@@ -66,8 +68,8 @@ record SampleObjects(String run, boolean custom) {
     /**
      * @param resourceVersion the version of the object to replace; empty for an unconditional write
      */
-    byte[] object(String name, int edition, String resourceVersion) {
-        return withKind(Payload.configMap(name, edition, resourceVersion), "Sample");
+    byte[] object(String name, int generation, String resourceVersion) {
+        return withKind(Payload.configMap(name, generation, resourceVersion), "Sample");
     }
 
     byte[] watchedObject(String name) {
@@ -75,7 +77,7 @@ record SampleObjects(String run, boolean custom) {
     }
 
     private byte[] withKind(byte[] configMap, String kind) {
-        return !custom
+        return !usesCustomResources
                 ? configMap
                 : new String(configMap, StandardCharsets.UTF_8)
                         .replace("\"v1\",\"kind\":\"ConfigMap\"", "\"" + group() + "/v1\",\"kind\":\"" + kind + "\"")

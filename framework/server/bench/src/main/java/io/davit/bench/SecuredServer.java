@@ -22,7 +22,7 @@ final class SecuredServer implements AutoCloseable {
     private final ServerProcess process;
     private final LoadTarget administrator;
     private final LoadTarget reader;
-    private final AtomicInteger created = new AtomicInteger();
+    private final AtomicInteger createdCount = new AtomicInteger();
 
     private SecuredServer(ServerProcess process) {
         this.process = process;
@@ -51,22 +51,22 @@ final class SecuredServer implements AutoCloseable {
                 List.of("--kubeconfig", directory.resolve(name + ".kubeconfig").toString()));
         command.addAll(arguments);
         SecuredServer server = new SecuredServer(ServerProcess.start(command, directory.resolve(name + ".err")));
-        server.bind(bindings);
+        server.createRoleBindings(bindings);
         server.administrator
                 .create(NAMESPACE + "default" + CONFIG_MAPS, Payload.configMap("one"))
                 .block(LoadTarget.TIMEOUT);
         return server;
     }
 
-    private void bind(int bindings) {
+    private void createRoleBindings(int bindings) {
         send(RBAC_API + "/roles", """
                 {"metadata":{"name":"reader"},"rules":[{"apiGroups":[""],"resources":["configmaps"],"verbs":["get"]}]}""").block(LoadTarget.TIMEOUT);
         Flux.range(0, bindings)
-                .flatMap(number -> send(RBAC_API + "/rolebindings", binding(number)), CONNECTIONS)
+                .flatMap(number -> send(RBAC_API + "/rolebindings", roleBinding(number)), CONNECTIONS)
                 .blockLast(LoadTarget.TIMEOUT.multipliedBy(5));
     }
 
-    private static String binding(int number) {
+    private static String roleBinding(int number) {
         return """
                 {"metadata":{"name":"binding-%d"},"roleRef":{"apiGroup":"rbac.authorization.k8s.io","kind":"Role","name":"reader"},\
                 "subjects":[{"apiGroup":"rbac.authorization.k8s.io","kind":"User","name":"%s"}]}""".formatted(number, number == 0 ? "reader" : "user-" + number);
@@ -93,7 +93,8 @@ final class SecuredServer implements AutoCloseable {
                 clients,
                 time,
                 client -> Mono.defer(() -> administrator.create(
-                        NAMESPACE + namespace + CONFIG_MAPS, Payload.configMap("made-" + created.getAndIncrement()))));
+                        NAMESPACE + namespace + CONFIG_MAPS,
+                        Payload.configMap("made-" + createdCount.getAndIncrement()))));
     }
 
     /** Returns the duration of each round. */

@@ -50,7 +50,7 @@ public final class SecurityBench {
     private String run() throws IOException {
         try (SecuredServer plain = start("plain", FEW_BINDINGS)) {
             try (SecuredServer bound = start("bound", MANY_BINDINGS)) {
-                compare(
+                compareRates(
                         "consistent GET, 10,000 role bindings",
                         "10",
                         () -> measureReads(bound),
@@ -58,7 +58,7 @@ public final class SecurityBench {
             }
             try (SecuredServer encrypted =
                     start("encrypted", FEW_BINDINGS, "--encryption-provider-config", writeEncryptionConfig())) {
-                compare(
+                compareRates(
                         "create, encrypted at rest",
                         "plain",
                         () -> measureCreates(encrypted),
@@ -67,12 +67,12 @@ public final class SecurityBench {
             String log = directory.resolve("audit.log").toString();
             try (SecuredServer audited = start(
                     "audited", FEW_BINDINGS, "--audit-policy-file", writeAuditPolicy(), "--audit-log-path", log)) {
-                compare(
+                compareRates(
                         "create, audited at Metadata level",
                         "off",
                         () -> measureCreates(audited),
                         () -> measureCreates(plain));
-                compare("consistent GET, audited", "off", () -> measureReads(audited), () -> measureReads(plain));
+                compareRates("consistent GET, audited", "off", () -> measureReads(audited), () -> measureReads(plain));
             }
         }
         return table.toString();
@@ -93,8 +93,9 @@ public final class SecurityBench {
     }
 
     /** Reports both rates per second of server CPU time, and their ratio. */
-    private void compare(String title, String baseline, DoubleSupplier with, DoubleSupplier without) {
-        double[][] rates = runRounds(List.of(with, without));
+    private void compareRates(
+            String title, String baseline, DoubleSupplier withFeature, DoubleSupplier withoutFeature) {
+        double[][] rates = runRounds(List.of(withFeature, withoutFeature));
         table.append(String.format(
                 Locale.ROOT,
                 "%-40s %,9.0f per CPU-second %,9.0f %-6s %6.2f×%n",
@@ -106,11 +107,11 @@ public final class SecurityBench {
     }
 
     /** Runs the measurements in interleaved rounds and returns their results. */
-    private static double[][] runRounds(List<DoubleSupplier> measured) {
-        double[][] results = new double[measured.size()][ROUNDS];
+    private static double[][] runRounds(List<DoubleSupplier> measurements) {
+        double[][] results = new double[measurements.size()][ROUNDS];
         for (int round = -WARMUP_ROUNDS; round < ROUNDS; round++) {
             for (int i = 0; i < results.length; i++) {
-                double result = measured.get(i).getAsDouble();
+                double result = measurements.get(i).getAsDouble();
                 if (round >= 0) {
                     results[i][round] = result;
                 }
@@ -126,7 +127,7 @@ public final class SecurityBench {
     }
 
     private String writeEncryptionConfig() throws IOException {
-        return write("encryption.yaml", """
+        return writeFile("encryption.yaml", """
                 apiVersion: apiserver.config.k8s.io/v1
                 kind: EncryptionConfiguration
                 resources:
@@ -138,10 +139,10 @@ public final class SecurityBench {
     }
 
     private String writeAuditPolicy() throws IOException {
-        return write("audit.yaml", "apiVersion: audit.k8s.io/v1\nkind: Policy\nrules: [{level: Metadata}]\n");
+        return writeFile("audit.yaml", "apiVersion: audit.k8s.io/v1\nkind: Policy\nrules: [{level: Metadata}]\n");
     }
 
-    private String write(String name, String text) throws IOException {
+    private String writeFile(String name, String text) throws IOException {
         Path file = Files.writeString(directory.resolve(name), text);
         Files.setPosixFilePermissions(file, PosixFilePermissions.fromString("rw-------"));
         return file.toString();

@@ -20,11 +20,11 @@ final class TurnScheduler {
 
     private final Phaser rounds;
     private final Lock turnLock = new ReentrantLock();
-    private final int servers;
+    private final int serverCount;
 
-    TurnScheduler(int servers) {
-        this.servers = servers;
-        this.rounds = new Phaser(servers);
+    TurnScheduler(int serverCount) {
+        this.serverCount = serverCount;
+        this.rounds = new Phaser(serverCount);
     }
 
     /** Waits until all servers have finished the previous round, and runs the step while the others are idle. */
@@ -51,8 +51,8 @@ final class TurnScheduler {
      * Runs a {@link ClosedLoopLoad} in short turns. The CPU time includes what the server does between its turns, such as
      * garbage collection and JIT compilation.
      */
-    LoadResult load(ProcessUsage usage, int clients, Duration time, IntFunction<Mono<?>> request) {
-        long count = servers == 1 ? 1 : Math.max(1, time.dividedBy(ROUND_DURATION));
+    LoadResult runLoad(ProcessUsage usage, int clients, Duration time, IntFunction<Mono<?>> request) {
+        long count = serverCount == 1 ? 1 : Math.max(1, time.dividedBy(ROUND_DURATION));
         List<LoadResult> results = new ArrayList<>();
         Duration cpuBefore = runInTurn(usage::cpu);
         for (int turn = 0; turn < count; turn++) {

@@ -65,8 +65,8 @@ class ClosedLoopLoadTest {
 
         Fanout.Result result = Fanout.run(target, "/watch", 5, DURATION, number -> target.create("/events", event));
 
-        assertThat(result.expected()).isEqualTo(30);
-        assertThat(result.delivered()).isEqualTo(30);
+        assertThat(result.expectedDeliveries()).isEqualTo(30);
+        assertThat(result.deliveries()).isEqualTo(30);
         assertThat(result.eventLatency().percentile(0.5)).isPositive();
     }
 }

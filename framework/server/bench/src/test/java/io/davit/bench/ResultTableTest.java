@@ -12,13 +12,13 @@ class ResultTableTest {
     void printsARatioForEachMeasurement() {
         BenchResults davit = new BenchResults();
         davit.put(Measurement.GET_RATE, 5000);
-        davit.put(Measurement.WATCH_LOST, 0);
+        davit.put(Measurement.WATCH_LOST_EVENTS, 0);
         BenchResults raw = new BenchResults();
         raw.put(Measurement.GET_RATE, 10_000);
         BenchResults peer = new BenchResults();
         peer.put(Measurement.GET_RATE, 1000);
 
-        String table = ResultTable.of(davit, raw, peer);
+        String table = ResultTable.render(davit, raw, peer);
 
         assertThat(table.lines().filter(line -> line.startsWith("consistent GET, 16")))
                 .singleElement()

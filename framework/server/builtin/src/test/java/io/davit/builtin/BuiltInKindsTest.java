@@ -54,7 +54,9 @@ class BuiltInKindsTest {
             walk(definition.schema(), seen);
             if (definition.allows("list")) {
                 GroupVersionKind list = definition.groupVersion().kind(definition.listKind());
-                assertThat(BuiltInSchemas.of(list).properties()).as("%s", list).containsKey("items");
+                assertThat(BuiltInSchemas.schemaFor(list).properties())
+                        .as("%s", list)
+                        .containsKey("items");
             }
         }
         assertThat(kinds.resources()).hasSize(68);
@@ -65,7 +67,7 @@ class BuiltInKindsTest {
     void everySubresourceKindHasASchema() {
         for (ResourceDefinition definition : kinds.resources()) {
             for (Subresource subresource : definition.subresources().values()) {
-                assertThat(BuiltInSchemas.of(subresource.kind()).properties())
+                assertThat(BuiltInSchemas.schemaFor(subresource.kind()).properties())
                         .as("%s", subresource)
                         .isNotEmpty();
             }
@@ -94,9 +96,9 @@ class BuiltInKindsTest {
     }
 
     @Test
-    void quantitiesTimesAndIntOrStringsKeepTheirNames() {
+    void schemasMarkIntOrStringAndDateTimeFields() {
         GroupVersionKind service = new GroupVersionKind("", "v1", "Service");
-        Schema ports = property(property(BuiltInSchemas.of(service), "spec"), "ports");
+        Schema ports = property(property(BuiltInSchemas.schemaFor(service), "spec"), "ports");
         Schema target = property(Objects.requireNonNull(ports.items()), "targetPort");
         assertThat(target.intOrString()).isTrue();
         assertThat(target.reference()).isEqualTo("io.k8s.apimachinery.pkg.util.intstr.IntOrString");
@@ -106,7 +108,7 @@ class BuiltInKindsTest {
 
     @Test
     void optionsKindsAreRegisteredInEveryGroup() {
-        Schema options = BuiltInSchemas.of(new GroupVersionKind("apps", "v1", "DeleteOptions"));
+        Schema options = BuiltInSchemas.schemaFor(new GroupVersionKind("apps", "v1", "DeleteOptions"));
         assertThat(options.properties()).containsKey("gracePeriodSeconds");
     }
 

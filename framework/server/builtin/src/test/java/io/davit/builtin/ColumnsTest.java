@@ -59,14 +59,14 @@ class ColumnsTest {
     void sortsFlowSchemasByPrecedence() {
         TablePrinter printer = printer("flowcontrol.apiserver.k8s.io", "v1", "flowschemas");
         var order = Objects.requireNonNull(printer.order());
-        assertThat(java.util.stream.Stream.of(schema("b", 9), schema("a", 10), schema("a", 9))
+        assertThat(java.util.stream.Stream.of(flowSchema("b", 9), flowSchema("a", 10), flowSchema("a", 9))
                         .sorted(order)
                         .map(each -> each.path("metadata").path("name").asString()
                                 + each.path("spec").path("matchingPrecedence").asInt()))
                 .containsExactly("a9", "b9", "a10");
     }
 
-    private static ObjectNode schema(String name, int precedence) {
+    private static ObjectNode flowSchema(String name, int precedence) {
         return Json.parseObject("{\"metadata\":{\"name\":\"%s\"},\"spec\":{\"matchingPrecedence\":%d}}"
                 .formatted(name, precedence)
                 .getBytes(java.nio.charset.StandardCharsets.UTF_8));
@@ -74,9 +74,10 @@ class ColumnsTest {
 
     @Test
     void printsThePhaseOfAPod() {
-        assertThat(pod("status: {phase: Pending}")).isEqualTo("0/1 Pending 0");
-        assertThat(pod("status: {phase: Failed, reason: Evicted}")).isEqualTo("0/1 Evicted 0");
-        assertThat(pod("""
+        assertThat(singleContainerPodCells("status: {phase: Pending}")).isEqualTo("0/1 Pending 0");
+        assertThat(singleContainerPodCells("status: {phase: Failed, reason: Evicted}"))
+                .isEqualTo("0/1 Evicted 0");
+        assertThat(singleContainerPodCells("""
                 status:
                   phase: Pending
                   conditions: [{type: PodScheduled, status: 'False', reason: SchedulingGated}]
@@ -86,17 +87,17 @@ class ColumnsTest {
     @Test
     void printsContainerStates() {
         assertThat(
-                        pod(
+                        singleContainerPodCells(
                                 "status: {phase: Running, containerStatuses: [{name: a, ready: true, restartCount: 2, state: {running: {}}}]}"))
                 .isEqualTo("1/1 Running 2");
-        assertThat(pod("""
+        assertThat(singleContainerPodCells("""
                 status:
                   phase: Running
                   containerStatuses:
                   - {name: a, restartCount: 5, state: {waiting: {reason: CrashLoopBackOff}}, lastState: {terminated: {finishedAt: '2026-03-01T11:50:00Z'}}}
                 """)).isEqualTo("0/1 CrashLoopBackOff 5 (10m ago)");
         assertThat(
-                        pod(
+                        singleContainerPodCells(
                                 "status: {phase: Failed, containerStatuses: [{name: a, state: {terminated: {exitCode: 137, signal: 9}}}]}"))
                 .isEqualTo("0/1 Signal:9 0");
     }
@@ -108,28 +109,30 @@ class ColumnsTest {
                   - {name: a, state: {terminated: {exitCode: 0, reason: Completed}}}
                   - {name: b, ready: true, state: {running: {}}}
                 """;
-        assertThat(pod("status:\n  phase: Running\n  conditions: [{type: Ready, status: 'True'}]\n" + statuses))
+        assertThat(singleContainerPodCells(
+                        "status:\n  phase: Running\n  conditions: [{type: Ready, status: 'True'}]\n" + statuses))
                 .isEqualTo("1/1 Running 0");
-        assertThat(pod("status:\n  phase: Running\n" + statuses)).isEqualTo("1/1 NotReady 0");
+        assertThat(singleContainerPodCells("status:\n  phase: Running\n" + statuses))
+                .isEqualTo("1/1 NotReady 0");
     }
 
     @Test
     void printsInitContainerProgress() {
         String spec =
                 "spec: {initContainers: [{name: i}, {name: j}, {name: s, restartPolicy: Always}], containers: [{name: a}]}\n";
-        assertThat(podOf(spec + """
+        assertThat(podCells(spec + """
                 status:
                   phase: Pending
                   initContainerStatuses:
                   - {name: i, restartCount: 1, state: {terminated: {exitCode: 0}}}
                   - {name: j, restartCount: 3, state: {waiting: {reason: PodInitializing}}}
                 """)).isEqualTo("0/2 Init:1/3 4");
-        assertThat(podOf(spec + """
+        assertThat(podCells(spec + """
                 status:
                   phase: Pending
                   initContainerStatuses: [{name: i, state: {terminated: {exitCode: 2}}}]
                 """)).isEqualTo("0/2 Init:ExitCode:2 0");
-        assertThat(podOf(spec + """
+        assertThat(podCells(spec + """
                 status:
                   phase: Pending
                   initContainerStatuses: [{name: i, state: {waiting: {reason: ImagePullBackOff}}}]
@@ -138,7 +141,7 @@ class ColumnsTest {
 
     @Test
     void countsSidecarsAmongTheContainers() {
-        assertThat(podOf("""
+        assertThat(podCells("""
                 spec: {initContainers: [{name: i}, {name: s, restartPolicy: Always}], containers: [{name: a}]}
                 status:
                   phase: Running
@@ -152,9 +155,9 @@ class ColumnsTest {
     @Test
     void printsPodTermination() {
         String deleted = "metadata: {name: x, deletionTimestamp: '2026-03-01T12:00:00Z'}\n";
-        assertThat(podOf(deleted + "status: {phase: Running}")).isEqualTo("0/0 Terminating 0");
-        assertThat(podOf(deleted + "status: {phase: Succeeded}")).isEqualTo("0/0 Succeeded 0");
-        assertThat(podOf(deleted + "status: {phase: Running, reason: NodeLost}"))
+        assertThat(podCells(deleted + "status: {phase: Running}")).isEqualTo("0/0 Terminating 0");
+        assertThat(podCells(deleted + "status: {phase: Succeeded}")).isEqualTo("0/0 Succeeded 0");
+        assertThat(podCells(deleted + "status: {phase: Running, reason: NodeLost}"))
                 .isEqualTo("0/0 Unknown 0");
     }
 
@@ -168,20 +171,20 @@ class ColumnsTest {
 
     @Test
     void printsServiceAddresses() {
-        assertThat(service(
+        assertThat(serviceCells(
                         "{type: ClusterIP, clusterIPs: [10.0.0.7], ports: [{port: 80, protocol: TCP}], selector: {b: c, a: b}}",
                         "{}"))
                 .isEqualTo("[\"x\",\"ClusterIP\",\"10.0.0.7\",\"<none>\",\"80/TCP\",\"5m\",\"a=b,b=c\"]");
-        assertThat(service(
+        assertThat(serviceCells(
                         "{type: NodePort, clusterIPs: [10.0.0.7], externalIPs: [1.1.1.1, 2.2.2.2], ports: [{port: 80, nodePort: 30001, protocol: TCP}]}",
                         "{}"))
                 .isEqualTo("[\"x\",\"NodePort\",\"10.0.0.7\",\"1.1.1.1,2.2.2.2\",\"80:30001/TCP\",\"5m\",\"<none>\"]");
-        assertThat(service("{type: LoadBalancer}", "{}")).contains("\"<pending>\"");
-        assertThat(service(
+        assertThat(serviceCells("{type: LoadBalancer}", "{}")).contains("\"<pending>\"");
+        assertThat(serviceCells(
                         "{type: LoadBalancer, externalIPs: [1.1.1.1]}",
                         "{loadBalancer: {ingress: [{hostname: z}, {ip: 9.9.9.9}]}}"))
                 .contains("\"9.9.9.9,z,1.1.1.1\"");
-        assertThat(service("{type: ExternalName, externalName: db.example.com}", "{}"))
+        assertThat(serviceCells("{type: ExternalName, externalName: db.example.com}", "{}"))
                 .isEqualTo("[\"x\",\"ExternalName\",\"<none>\",\"db.example.com\",\"<none>\",\"5m\",\"<none>\"]");
     }
 
@@ -236,9 +239,9 @@ class ColumnsTest {
 
     @Test
     void printsJobs() {
-        assertThat(job("spec: {parallelism: 4}\nstatus: {startTime: '2026-03-01T11:58:30Z'}"))
+        assertThat(jobCells("spec: {parallelism: 4}\nstatus: {startTime: '2026-03-01T11:58:30Z'}"))
                 .startsWith("[\"x\",\"Running\",\"0/1 of 4\",\"90s\",\"5m\"");
-        assertThat(job("""
+        assertThat(jobCells("""
                 spec: {completions: 2}
                 status:
                   succeeded: 2
@@ -246,7 +249,8 @@ class ColumnsTest {
                   completionTime: '2026-03-01T11:03:05Z'
                   conditions: [{type: Complete, status: 'True'}]
                 """)).startsWith("[\"x\",\"Complete\",\"2/2\",\"3m5s\",\"5m\"");
-        assertThat(job("status: {conditions: [{type: Suspended, status: 'True'}, {type: Failed, status: 'False'}]}"))
+        assertThat(jobCells(
+                        "status: {conditions: [{type: Suspended, status: 'True'}, {type: Failed, status: 'False'}]}"))
                 .startsWith("[\"x\",\"Suspended\",\"0/1\",\"\"");
         assertThat(
                         cells(
@@ -312,21 +316,21 @@ class ColumnsTest {
                 .hasToString("[\"x\",4,2,\"5m\"]");
     }
 
-    private String pod(String rest) {
-        return podOf("spec: {containers: [{name: a}]}\n" + rest);
+    private String singleContainerPodCells(String rest) {
+        return podCells("spec: {containers: [{name: a}]}\n" + rest);
     }
 
-    private String podOf(String text) {
+    private String podCells(String text) {
         JsonNode row = Json.parse(cells("", "pods", text));
         return row.get(1).asString() + " " + row.get(2).asString() + " "
                 + row.get(3).asString();
     }
 
-    private String service(String spec, String status) {
+    private String serviceCells(String spec, String status) {
         return cells("", "services", META + "spec: " + spec + "\nstatus: " + status);
     }
 
-    private String job(String rest) {
+    private String jobCells(String rest) {
         return cells("batch", "jobs", META + rest);
     }
 

@@ -262,10 +262,10 @@ class KindRulesTest {
     }
 
     private static List<String> strings(FieldErrors errors) {
-        return errors.causes().stream().map(KindRulesTest::text).toList();
+        return errors.causes().stream().map(KindRulesTest::formatCause).toList();
     }
 
-    private static String text(Cause cause) {
+    private static String formatCause(Cause cause) {
         return cause.field() + ": " + cause.message();
     }
 

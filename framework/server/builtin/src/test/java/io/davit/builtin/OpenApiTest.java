@@ -119,7 +119,7 @@ class OpenApiTest {
         JsonNode delete = path.path("delete");
         assertThat(delete.path("x-kubernetes-action").asString()).isEqualTo("delete");
         assertThat(delete.path("x-kubernetes-group-version-kind"))
-                .isEqualTo(tree("{'group':'apps','version':'v1','kind':'Deployment'}"));
+                .isEqualTo(parseTree("{'group':'apps','version':'v1','kind':'Deployment'}"));
         assertThat(names(delete.path("parameters")))
                 .containsExactly(
                         "dryRun",
@@ -180,10 +180,10 @@ class OpenApiTest {
     void inlinedFieldsKeepTheirAttributes() {
         JsonNode ephemeral =
                 v3("api/v1").path("components").path("schemas").path("io.k8s.api.core.v1.EphemeralContainer");
-        assertThat(ephemeral.path("required")).isEqualTo(tree("['name']"));
-        assertThat(ephemeral.at("/properties/env/x-kubernetes-list-map-keys")).isEqualTo(tree("['name']"));
+        assertThat(ephemeral.path("required")).isEqualTo(parseTree("['name']"));
+        assertThat(ephemeral.at("/properties/env/x-kubernetes-list-map-keys")).isEqualTo(parseTree("['name']"));
         assertThat(ephemeral.at("/properties/imagePullPolicy/enum"))
-                .isEqualTo(tree("['Always','IfNotPresent','Never']"));
+                .isEqualTo(parseTree("['Always','IfNotPresent','Never']"));
     }
 
     @Test
@@ -206,21 +206,21 @@ class OpenApiTest {
         assertThat(withoutDescriptions(schemas.path("io.k8s.api.core.v1.ServicePort")
                         .path("properties")
                         .path("protocol")))
-                .isEqualTo(tree("{'type':'string','default':'TCP','enum':['SCTP','TCP','UDP']}"));
+                .isEqualTo(parseTree("{'type':'string','default':'TCP','enum':['SCTP','TCP','UDP']}"));
         assertThat(withoutDescriptions(schemas.path("io.k8s.api.core.v1.Container")
                         .path("properties")
                         .path("ports")))
-                .isEqualTo(tree("{'type':'array','items':{'default':{},'allOf':[{'$ref':"
+                .isEqualTo(parseTree("{'type':'array','items':{'default':{},'allOf':[{'$ref':"
                         + "'#/components/schemas/io.k8s.api.core.v1.ContainerPort'}]},"
                         + "'x-kubernetes-list-map-keys':['containerPort','protocol'],'x-kubernetes-list-type':'map',"
                         + "'x-kubernetes-patch-merge-key':'containerPort','x-kubernetes-patch-strategy':'merge'}"));
         assertThat(withoutDescriptions(schemas.path("io.k8s.api.core.v1.ServiceSpec")
                         .path("properties")
                         .path("ipFamilies")))
-                .isEqualTo(tree("{'type':'array','items':{'type':'string','default':'','enum':['','IPv4','IPv6']},"
+                .isEqualTo(parseTree("{'type':'array','items':{'type':'string','default':'','enum':['','IPv4','IPv6']},"
                         + "'x-kubernetes-list-type':'atomic'}"));
         assertThat(withoutDescriptions(schemas.path("io.k8s.apimachinery.pkg.util.intstr.IntOrString")))
-                .isEqualTo(tree("{'format':'int-or-string','oneOf':[{'type':'integer'},{'type':'string'}]}"));
+                .isEqualTo(parseTree("{'format':'int-or-string','oneOf':[{'type':'integer'},{'type':'string'}]}"));
         assertThat(schemas.path("io.k8s.api.core.v1.ConfigMap")
                         .path("properties")
                         .path("data")
@@ -230,14 +230,14 @@ class OpenApiTest {
     }
 
     @Test
-    void commonKindsListTheDocumentsGroup() {
+    void watchEventListsTheGroupVersionOfItsDocument() {
         assertThat(v3("apis/apps/v1")
                         .path("components")
                         .path("schemas")
                         .path(META + "WatchEvent")
                         .path("x-kubernetes-group-version-kind"))
                 .isEqualTo(
-                        tree(
+                        parseTree(
                                 "[{'group':'','kind':'WatchEvent','version':'v1'},{'group':'apps','kind':'WatchEvent','version':'v1'}]"));
     }
 
@@ -248,10 +248,10 @@ class OpenApiTest {
                 .path("io.k8s.api.apps.v1.DeploymentSpec")
                 .path("properties");
         assertThat(withoutDescriptions(spec.path("template")))
-                .isEqualTo(tree("{'$ref':'#/definitions/io.k8s.api.core.v1.PodTemplateSpec'}"));
+                .isEqualTo(parseTree("{'$ref':'#/definitions/io.k8s.api.core.v1.PodTemplateSpec'}"));
         assertThat(withoutDescriptions(spec.path("strategy")))
                 .isEqualTo(
-                        tree(
+                        parseTree(
                                 "{'$ref':'#/definitions/io.k8s.api.apps.v1.DeploymentStrategy','x-kubernetes-patch-strategy':'retainKeys'}"));
     }
 
@@ -268,24 +268,24 @@ class OpenApiTest {
         JsonNode thing = json.path("components").path("schemas").path("com.example.stable.v1.Thing");
         assertThat(thing.path("properties").propertyNames()).contains("apiVersion", "kind", "metadata", "spec");
         assertThat(thing.path("x-kubernetes-group-version-kind"))
-                .isEqualTo(tree("[{'group':'stable.example.com','kind':'Thing','version':'v1'}]"));
+                .isEqualTo(parseTree("[{'group':'stable.example.com','kind':'Thing','version':'v1'}]"));
         JsonNode spec = thing.path("properties").path("spec").path("properties");
-        assertThat(spec.path("ios").path("anyOf")).isEqualTo(tree("[{'type':'integer'},{'type':'string'}]"));
-        assertThat(spec.path("emb").path("required")).isEqualTo(tree("['kind','apiVersion']"));
+        assertThat(spec.path("ios").path("anyOf")).isEqualTo(parseTree("[{'type':'integer'},{'type':'string'}]"));
+        assertThat(spec.path("emb").path("required")).isEqualTo(parseTree("['kind','apiVersion']"));
         assertThat(spec.path("emb").path("properties").propertyNames()).contains("apiVersion", "kind", "metadata");
-        assertThat(json.path("info")).isEqualTo(tree("{'title':'Kubernetes CRD Swagger','version':'v0.1.0'}"));
-        assertThat(thing.path("x-kubernetes-selectable-fields")).isEqualTo(tree("[{'fieldPath':'spec.n'}]"));
+        assertThat(json.path("info")).isEqualTo(parseTree("{'title':'Kubernetes CRD Swagger','version':'v0.1.0'}"));
+        assertThat(thing.path("x-kubernetes-selectable-fields")).isEqualTo(parseTree("[{'fieldPath':'spec.n'}]"));
         assertThat(names(json.path("paths")
                         .path("/apis/stable.example.com/v1/namespaces/{namespace}/things/{name}")
                         .path("get")
                         .path("parameters")))
                 .containsExactly("resourceVersion");
-        assertThat(spec.path("n")).isEqualTo(tree("{'type':'integer','default':3,'nullable':true}"));
+        assertThat(spec.path("n")).isEqualTo(parseTree("{'type':'integer','default':3,'nullable':true}"));
         assertThat(json.path("components")
                         .path("schemas")
                         .path("com.example.stable.v1.ThingList")
                         .path("required"))
-                .isEqualTo(tree("['items']"));
+                .isEqualTo(parseTree("['items']"));
         assertThat(json.path("paths").propertyNames())
                 .contains(
                         "/apis/stable.example.com/v1/namespaces/{namespace}/things/{name}/status",
@@ -337,10 +337,10 @@ class OpenApiTest {
 
     private static ResourceDefinition things(String schema) {
         GroupVersionKind kind = new GroupVersionKind("stable.example.com", "v1", "Thing");
-        Schema read = Schema.read((ObjectNode) tree(schema));
+        Schema read = Schema.read((ObjectNode) parseTree(schema));
         return ResourceDefinition.builder(kind, "things")
                 .namespaced(true)
-                .custom(true)
+                .customResource(true)
                 .verbs(Set.of("create", "delete", "deletecollection", "get", "list", "patch", "update", "watch"))
                 .subresource(new Subresource("status", kind, false, Set.of("get", "patch", "update")))
                 .selectableFields(List.of(SelectableField.of("spec.n")))
@@ -389,7 +389,7 @@ class OpenApiTest {
         return bare;
     }
 
-    private static JsonNode tree(String json) {
+    private static JsonNode parseTree(String json) {
         return Json.parse(json.replace('\'', '"'));
     }
 }

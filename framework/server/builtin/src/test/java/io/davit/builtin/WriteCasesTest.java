@@ -68,8 +68,8 @@ class WriteCasesTest {
         assertThat(errors.causes().stream()
                         .map(cause -> cause.field() + " " + cause.reason().replace("FieldValue", ""))
                         .distinct())
-                .containsExactlyElementsOf(strings(write.path("errors")));
-        assertThat(warnings).containsExactlyElementsOf(strings(write.path("warnings")));
+                .containsExactlyElementsOf(toStrings(write.path("errors")));
+        assertThat(warnings).containsExactlyElementsOf(toStrings(write.path("warnings")));
         write.path("result")
                 .forEachEntry((pointer, value) -> assertThat(
                                 object.at(pointer).isMissingNode() ? "null" : Json.text(object.at(pointer)))
@@ -91,7 +91,7 @@ class WriteCasesTest {
         return object;
     }
 
-    private static List<String> strings(JsonNode list) {
+    private static List<String> toStrings(JsonNode list) {
         return list.valueStream().map(JsonNode::asString).toList();
     }
 }

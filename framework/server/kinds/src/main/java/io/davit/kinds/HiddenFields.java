@@ -6,5 +6,5 @@ import tools.jackson.databind.node.ObjectNode;
 public interface HiddenFields {
 
     /** Removes the fields that are hidden in the object's current state, and returns whether there were any. */
-    boolean hide(ObjectNode object);
+    boolean removeHiddenFields(ObjectNode object);
 }

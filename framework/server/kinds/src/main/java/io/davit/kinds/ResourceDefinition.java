@@ -146,8 +146,8 @@ public final class ResourceDefinition {
     }
 
     /** Returns whether a CustomResourceDefinition defines the resource. */
-    public boolean custom() {
-        return builder.custom;
+    public boolean isCustomResource() {
+        return builder.customResource;
     }
 
     /** Returns the warning for every request to this version; empty if it is not deprecated. */
@@ -182,7 +182,7 @@ public final class ResourceDefinition {
         private GroupVersionKind storageVersionHashKind;
         private Supplier<Schema> schema = () -> Schema.builder().build();
         private @Nullable Supplier<Schema> describedSchema;
-        private boolean custom;
+        private boolean customResource;
         private String deprecationWarning = "";
 
         private Builder(GroupVersionKind kind, String plural) {
@@ -279,8 +279,8 @@ public final class ResourceDefinition {
             return this;
         }
 
-        public Builder custom(boolean value) {
-            custom = value;
+        public Builder customResource(boolean value) {
+            customResource = value;
             return this;
         }
 

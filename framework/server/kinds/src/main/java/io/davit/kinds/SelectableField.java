@@ -33,7 +33,7 @@ public record SelectableField(String label, List<String> path, String absent) {
     }
 
     /** Returns the field's value as the string that selectors compare. */
-    public String value(JsonNode object) {
+    public String valueIn(JsonNode object) {
         JsonNode value = valueAt(object, path);
         if (value.isValueNode() && !value.asString("").isEmpty()) {
             return value.asString("");

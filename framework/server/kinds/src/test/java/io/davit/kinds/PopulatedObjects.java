@@ -20,7 +20,7 @@ public final class PopulatedObjects {
 
     private PopulatedObjects() {}
 
-    public static ObjectNode of(StructType kind) {
+    public static ObjectNode create(StructType kind) {
         ObjectNode object = Json.object();
         object.put("kind", kind.simpleName());
         object.put("apiVersion", kind.kind().apiVersion());

@@ -47,7 +47,7 @@ import java.util.stream.Stream;
 
 /**
  * Builds the admission chain in kube-apiserver's order. Mutating admission runs first, and validating admission after
- * object validation. To add a plugin, add a line to {@link #builtIn}. Plugins that check the result of all others come
+ * object validation. To add a plugin, add a line to {@link #builtInPlugins}. Plugins that check the result of all others come
  * last.
  */
 final class AdmissionPlugins {
@@ -67,7 +67,7 @@ final class AdmissionPlugins {
             QuotaStatusWriter quotas) {
         return new AdmissionChain(Stream.of(
                         AddedStep.all(extensions.steps(), true, catalog, authorizer),
-                        builtIn(new AdmissionLister(catalog), catalog, authorizer, webhooks, extensions),
+                        builtInPlugins(new AdmissionLister(catalog), catalog, authorizer, webhooks, extensions),
                         AddedStep.all(extensions.steps(), false, catalog, authorizer),
                         List.of(
                                 new EscalationPrevention(authorizer, roles),
@@ -77,7 +77,7 @@ final class AdmissionPlugins {
                 .toList());
     }
 
-    private static List<AdmissionPlugin> builtIn(
+    private static List<AdmissionPlugin> builtInPlugins(
             AdmissionLister admissionLister,
             Catalog catalog,
             Authorizer authorizer,

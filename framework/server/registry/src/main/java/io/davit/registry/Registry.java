@@ -87,7 +87,7 @@ public final class Registry implements AutoCloseable {
         this.typeChecks = new TypeCheckingController(catalog, writer, clock);
 
         // write hooks
-        hooks.put(CRDS, crdController.hook());
+        hooks.put(CRDS, crdController.writeHook());
         hooks.put(new GroupResource("", "services"), new ServiceHook(catalog, writer, deleter, store));
     }
 

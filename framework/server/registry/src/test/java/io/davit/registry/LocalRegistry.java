@@ -120,15 +120,15 @@ public final class LocalRegistry implements AutoCloseable {
     }
 
     /** All objects of the target's resource. */
-    public List<ObjectNode> list(ResourceTarget any) {
-        return any
+    public List<ObjectNode> list(ResourceTarget target) {
+        return target
                 .servedVersion()
                 .stored()
                 .cache()
-                .list(any.servedVersion().stored().prefix())
+                .list(target.servedVersion().stored().prefix())
                 .objects()
                 .stream()
-                .map(object -> parse(any.servedVersion().render(object)))
+                .map(object -> parse(target.servedVersion().render(object)))
                 .toList();
     }
 

@@ -141,7 +141,7 @@ public final class DavitServerAutoConfiguration {
         DavitServerOptions all = options;
         DavitServer server = StartFailure.createOrFail(properties, () -> DavitServer.start(all));
         try {
-            announce(server, properties.kubeconfig());
+            writeKubeconfigAndLogUrl(server, properties.kubeconfig());
             return server;
         } catch (RuntimeException e) {
             server.close();
@@ -155,7 +155,7 @@ public final class DavitServerAutoConfiguration {
                 : StartFailure.createOrFail("davit.server.token-auth-file", () -> TokenFile.read(file));
     }
 
-    private static void announce(DavitServer server, @Nullable Path kubeconfig) {
+    private static void writeKubeconfigAndLogUrl(DavitServer server, @Nullable Path kubeconfig) {
         if (kubeconfig == null) {
             LOG.info("The Kubernetes API is at {}; set davit.server.kubeconfig to write a kubeconfig", server.url());
             return;

@@ -54,8 +54,8 @@ record DavitServerProperties(
     record AuthenticationManager(
             @Nullable String beanName, @DefaultValue("app:") String prefix) {}
 
-    private static void require(boolean right, String rule) {
-        if (!right) {
+    private static void require(boolean condition, String rule) {
+        if (!condition) {
             throw new IllegalArgumentException("davit.server." + rule);
         }
     }

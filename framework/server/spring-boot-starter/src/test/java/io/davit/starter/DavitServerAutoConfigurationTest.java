@@ -52,7 +52,7 @@ class DavitServerAutoConfigurationTest {
     private static final String CONFIG_MAPS = "/api/v1/namespaces/default/configmaps";
 
     @TempDir
-    Path temp;
+    Path tempDir;
 
     private final ApplicationContextRunner application = new ApplicationContextRunner()
             .withConfiguration(AutoConfigurations.of(DavitServerAutoConfiguration.class))
@@ -61,7 +61,7 @@ class DavitServerAutoConfigurationTest {
     @Test
     void followsTheApplicationLifecycleAndReportsItsState() {
         List<URI> address = new ArrayList<>();
-        Path kubeconfig = temp.resolve("sub/kubeconfig");
+        Path kubeconfig = tempDir.resolve("sub/kubeconfig");
         Path tokens = write("tokens.csv", "janes-token,jane,u-1,\"system:masters\"\n");
         application
                 .withPropertyValues("davit.server.kubeconfig=" + kubeconfig, "davit.server.token-auth-file=" + tokens)
@@ -160,7 +160,8 @@ class DavitServerAutoConfigurationTest {
 
     @Test
     void keepsObjectsInTheDataDirectory() {
-        ApplicationContextRunner keeping = application.withPropertyValues("davit.server.data=" + temp.resolve("data"));
+        ApplicationContextRunner keeping =
+                application.withPropertyValues("davit.server.data=" + tempDir.resolve("data"));
         keeping.run(context -> {
             send(context, "", "POST", CONFIG_MAPS, "{\"metadata\":{\"name\":\"kept\"}}");
             keeping.run(second -> assertThat(analysis(second).getDescription())
@@ -175,10 +176,10 @@ class DavitServerAutoConfigurationTest {
     @Test
     void reportsTheInvalidFileAndProperty() {
         application
-                .withPropertyValues("davit.server.token-auth-file=" + temp.resolve("none.csv"))
+                .withPropertyValues("davit.server.token-auth-file=" + tempDir.resolve("none.csv"))
                 .run(context -> {
                     assertThat(analysis(context).getDescription())
-                            .isEqualTo("The API server cannot start: the token file " + temp.resolve("none.csv")
+                            .isEqualTo("The API server cannot start: the token file " + tempDir.resolve("none.csv")
                                     + " does not exist.");
                     assertThat(analysis(context).getAction()).startsWith("Correct davit.server.token-auth-file");
                 });
@@ -245,7 +246,7 @@ class DavitServerAutoConfigurationTest {
 
     private Path write(String name, String text) {
         try {
-            return Files.writeString(temp.resolve(name), text);
+            return Files.writeString(tempDir.resolve(name), text);
         } catch (IOException e) {
             throw new AssertionError(e);
         }

@@ -48,7 +48,7 @@ class RealIssuerTest {
     private final Keyring keyring = Keyring.inMemory(HostNames.ofApiServer("10.0.0.1"), Clock.systemUTC());
 
     @TempDir
-    Path temp;
+    Path tempDir;
 
     @Configuration(proxyBeanMethods = false)
     @EnableAutoConfiguration(exclude = DavitServerAutoConfiguration.class)
@@ -87,10 +87,10 @@ class RealIssuerTest {
     }
 
     private ConfigurableApplicationContext start() throws Exception {
-        Path certificate =
-                Files.writeString(temp.resolve("login.crt"), keyring.serving().certificatePem());
-        Path key =
-                Files.writeString(temp.resolve("login.key"), keyring.serving().keyPem());
+        Path certificate = Files.writeString(
+                tempDir.resolve("login.crt"), keyring.serving().certificatePem());
+        Path key = Files.writeString(
+                tempDir.resolve("login.key"), keyring.serving().keyPem());
         SpringApplication login = new SpringApplication(Login.class);
         login.setWebApplicationType(WebApplicationType.SERVLET);
         login.setRegisterShutdownHook(false);

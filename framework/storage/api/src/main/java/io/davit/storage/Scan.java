@@ -16,7 +16,7 @@ public record Scan<T>(List<T> items, long revision) {
 
     /** Scans with a single list call, releasing each entry once it has been mapped. */
     static <T> Scan<T> of(Store store, String prefix, Function<Entry, T> keep) {
-        Unread unread = Unread.of(store.list(prefix, null, 0, 0));
+        PendingPage unread = PendingPage.of(store.list(prefix, null, 0, 0));
         List<T> items = new ArrayList<>(unread.entries().size());
         while (!unread.entries().isEmpty()) {
             items.add(keep.apply(unread.entries().remove()));
@@ -24,10 +24,10 @@ public record Scan<T>(List<T> items, long revision) {
         return new Scan<>(items, unread.revision());
     }
 
-    private record Unread(Queue<Entry> entries, long revision) {
+    private record PendingPage(Queue<Entry> entries, long revision) {
 
-        static Unread of(Page page) {
-            return new Unread(new ArrayDeque<>(page.entries()), page.revision());
+        static PendingPage of(Page page) {
+            return new PendingPage(new ArrayDeque<>(page.entries()), page.revision());
         }
     }
 }

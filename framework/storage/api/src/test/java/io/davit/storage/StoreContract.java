@@ -295,7 +295,7 @@ public abstract class StoreContract {
                 Random random = new Random(w);
                 writers.add(threads.submit(() -> {
                     while (!done.get()) {
-                        churn("/x/%03d".formatted(random.nextInt(keys + 20)), random);
+                        writeRandomly("/x/%03d".formatted(random.nextInt(keys + 20)), random);
                     }
                 }));
             }
@@ -617,7 +617,7 @@ public abstract class StoreContract {
     // Concurrency
 
     @Test
-    void exactlyOneWriterWinsEachRound() throws Exception {
+    void exactlyOneConcurrentCompareAndSetSucceeds() throws Exception {
         int writers = 8;
         int rounds = 100;
         CyclicBarrier barrier = new CyclicBarrier(writers);
@@ -664,7 +664,7 @@ public abstract class StoreContract {
                 futures.add(threads.submit(() -> {
                     running.countDown();
                     for (int i = 0; i < writes; i++) {
-                        churn("/k/" + random.nextInt(20), random).ifPresent(revision -> {
+                        writeRandomly("/k/" + random.nextInt(20), random).ifPresent(revision -> {
                             committed.add(revision);
                             if (!fromTheStart.revisions().contains(revision)) {
                                 throw new AssertionError(
@@ -708,7 +708,8 @@ public abstract class StoreContract {
             for (int w = 0; w < 3; w++) {
                 Random random = new Random(w);
                 writers.add(threads.submit(() -> IntStream.range(0, 300)
-                        .forEach(i -> churn("/k/" + random.nextInt(10), random).ifPresent(committed::add))));
+                        .forEach(i -> writeRandomly("/k/" + random.nextInt(10), random)
+                                .ifPresent(committed::add))));
             }
             Future<?> watcher = threads.submit(() -> {
                 boolean finished;
@@ -852,7 +853,7 @@ public abstract class StoreContract {
             long newest = store.revision();
             long past = oldest > newest ? 0 : oldest + random.nextLong(newest - oldest + 1);
             switch (random.nextInt(12)) {
-                case 0, 1, 2, 3, 4, 5 -> writeBoth(model, key, random, step);
+                case 0, 1, 2, 3, 4, 5 -> writeToStoreAndModel(model, key, random, step);
                 case 6 -> assertThat(describe(store.get(key))).isEqualTo(describe(model.getAt(Long.MAX_VALUE, key)));
                 case 7 -> {
                     if (past > 0) {
@@ -880,7 +881,7 @@ public abstract class StoreContract {
         assertSamePage(model, "", null, 0, 0);
     }
 
-    private void writeBoth(NaiveModel model, String key, Random random, int step) {
+    private void writeToStoreAndModel(NaiveModel model, String key, Random random, int step) {
         Optional<Entry> current = model.getAt(Long.MAX_VALUE, key);
         long actual = current.map(Entry::modRevision).orElse(0L);
         long expected = random.nextInt(5) == 0 ? random.nextLong(store.revision() + 1) : actual;
@@ -911,7 +912,7 @@ public abstract class StoreContract {
     // Words of the tests
 
     /** Creates, updates or deletes the key, whichever is possible and comes up; the revision when it did. */
-    private Optional<Long> churn(String key, Random random) {
+    private Optional<Long> writeRandomly(String key, Random random) {
         long expected = store.get(key).map(Entry::modRevision).orElse(0L);
         byte[] value = expected != 0 && random.nextInt(3) == 0 ? null : bytes("v" + random.nextInt());
         return store.compareAndSet(key, expected, value) instanceof Outcome.Committed(long revision)

@@ -40,7 +40,7 @@ record BoltMeta(int pageSize, long rootPage, long freelistPage, long pageCount, 
             }
         }
         if (newest == null) {
-            throw file.invalid(
+            throw file.invalidFileError(
                     Kind.NOT_A_SNAPSHOT,
                     file.databaseSize() == 0
                             ? "is not an etcd snapshot: it is empty"
@@ -55,7 +55,7 @@ record BoltMeta(int pageSize, long rootPage, long freelistPage, long pageCount, 
             Optional<BoltMeta> meta = readAt(file, at);
             if (meta.isEmpty() || !meta.get().valid) {
                 return Optional.of(
-                        file.damaged(at, "this meta page has an invalid checksum; the other meta page is valid")
+                        file.corruptionError(at, "this meta page has an invalid checksum; the other meta page is valid")
                                 .finding());
             }
         }
@@ -90,11 +90,11 @@ record BoltMeta(int pageSize, long rootPage, long freelistPage, long pageCount, 
                 file.readS64(at + 32),
                 pages,
                 file.readS64(at + 48),
-                sane && file.readS64(at + CHECKSUM_OFFSET) == fnv(file.readBytes(at, CHECKSUM_OFFSET))));
+                sane && file.readS64(at + CHECKSUM_OFFSET) == fnvHash(file.readBytes(at, CHECKSUM_OFFSET))));
     }
 
     /** Returns the encoded form, which follows the page header. */
-    byte[] bytes() {
+    byte[] toBytes() {
         ByteBuffer bytes = ByteBuffer.allocate(SIZE)
                 .order(ByteOrder.LITTLE_ENDIAN)
                 .putInt(MAGIC)
@@ -106,11 +106,12 @@ record BoltMeta(int pageSize, long rootPage, long freelistPage, long pageCount, 
                 .putLong(freelistPage)
                 .putLong(pageCount)
                 .putLong(transactionId);
-        return bytes.putLong(fnv(Arrays.copyOf(bytes.array(), CHECKSUM_OFFSET))).array();
+        return bytes.putLong(fnvHash(Arrays.copyOf(bytes.array(), CHECKSUM_OFFSET)))
+                .array();
     }
 
     /** FNV-1a with 64 bits. */
-    private static long fnv(byte[] bytes) {
+    private static long fnvHash(byte[] bytes) {
         long hash = 0xcbf29ce484222325L;
         for (byte b : bytes) {
             hash = (hash ^ (b & 0xff)) * 0x100000001b3L;

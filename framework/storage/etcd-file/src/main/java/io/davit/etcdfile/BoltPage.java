@@ -10,7 +10,7 @@ import java.nio.ByteOrder;
  * @param end the end offset, including overflow pages
  * @param elements the element table, with 16 bytes per element
  */
-record BoltPage(long start, long end, int flags, int count, ByteBuffer elements) {
+record BoltPage(long start, long end, int flags, int elementCount, ByteBuffer elements) {
 
     static final int HEADER_SIZE = 16;
     static final int BRANCH = 0x01;
@@ -32,18 +32,18 @@ record BoltPage(long start, long end, int flags, int count, ByteBuffer elements)
     /** Reads a branch or leaf page. */
     static BoltPage read(SnapshotFile file, long start, long end) {
         if (end - start < HEADER_SIZE) {
-            throw file.damaged(start, "too few bytes for a page header");
+            throw file.corruptionError(start, "too few bytes for a page header");
         }
         int flags = file.readU16(start + 8);
         int count = file.readU16(start + 10);
         if (flags != BRANCH && flags != LEAF) {
-            throw file.damaged(start, "expected a branch or leaf page");
+            throw file.corruptionError(start, "expected a branch or leaf page");
         }
         if (flags == BRANCH && count == 0) {
-            throw file.damaged(start, "this branch page is empty");
+            throw file.corruptionError(start, "this branch page is empty");
         }
         if (start + HEADER_SIZE + (long) count * ELEMENT_SIZE > end) {
-            throw file.damaged(start, "its " + count + " keys do not fit into this page");
+            throw file.corruptionError(start, "its " + count + " keys do not fit into this page");
         }
         byte[] elements = file.readBytes(start + HEADER_SIZE, count * ELEMENT_SIZE);
         return new BoltPage(start, end, flags, count, ByteBuffer.wrap(elements).order(ByteOrder.LITTLE_ENDIAN));
@@ -54,7 +54,7 @@ record BoltPage(long start, long end, int flags, int count, ByteBuffer elements)
     }
 
     /** Returns the ID of a branch element's child page. */
-    long child(int element) {
+    long childPageId(int element) {
         return elements.getLong(element * ELEMENT_SIZE + 8);
     }
 
@@ -79,7 +79,7 @@ record BoltPage(long start, long end, int flags, int count, ByteBuffer elements)
     boolean isInBounds(int element) {
         return keySize(element) <= MAX_KEY_SIZE
                 && valueSize(element) <= MAX_VALUE_SIZE
-                && keyOffset(element) >= start + HEADER_SIZE + (long) count * ELEMENT_SIZE
+                && keyOffset(element) >= start + HEADER_SIZE + (long) elementCount * ELEMENT_SIZE
                 && keyOffset(element) + keySize(element) + valueSize(element) <= end;
     }
 

@@ -162,7 +162,7 @@ public final class BoltWriter implements Closeable {
         write(FREELIST_PAGE, page(FREELIST_PAGE, BoltPage.FREELIST, 0, 0));
         for (int copy = 0; copy < 2; copy++) {
             BoltMeta meta = new BoltMeta(PAGE_SIZE, top, FREELIST_PAGE, nextPageId, copy, true);
-            write(copy, page(copy, BoltPage.META, 0, 0).put(meta.bytes()));
+            write(copy, page(copy, BoltPage.META, 0, 0).put(meta.toBytes()));
         }
         file.force(true);
     }

@@ -32,9 +32,9 @@ final class BucketCursor {
     boolean next() {
         while (true) {
             element++;
-            if (element < page.count()) {
+            if (element < page.elementCount()) {
                 if (!page.isInBounds(element)) {
-                    throw file.damaged(page.start(), "key " + element + " extends beyond its page");
+                    throw file.corruptionError(page.start(), "key " + element + " extends beyond its page");
                 }
                 advance(file.readBytes(page.keyOffset(element), keySize()));
                 if (page.isLeaf()) {
@@ -42,7 +42,7 @@ final class BucketCursor {
                 }
                 lowerBoundInclusive = true;
                 stack.push(new Frame(page, element));
-                page = pages.page(page.child(element), page.start());
+                page = pages.page(page.childPageId(element), page.start());
                 element = -1;
             } else if (stack.isEmpty()) {
                 return false;
@@ -58,7 +58,7 @@ final class BucketCursor {
     boolean nextValue() {
         boolean found = next();
         if (found && isBucket()) {
-            throw file.damaged(valueOffset(), "unexpected nested bucket");
+            throw file.corruptionError(valueOffset(), "unexpected nested bucket");
         }
         return found;
     }
@@ -66,18 +66,18 @@ final class BucketCursor {
     /** Moves to the last key; returns false if the bucket is empty. */
     boolean seekToLast() {
         while (true) {
-            element = page.count() - 1;
+            element = page.elementCount() - 1;
             if (element < 0) {
                 return false;
             }
             if (!page.isInBounds(element)) {
-                throw file.damaged(page.start(), "key " + element + " extends beyond its page");
+                throw file.corruptionError(page.start(), "key " + element + " extends beyond its page");
             }
             if (page.isLeaf()) {
                 lowerBound = file.readBytes(page.keyOffset(element), keySize());
                 return true;
             }
-            page = pages.page(page.child(element), page.start());
+            page = pages.page(page.childPageId(element), page.start());
         }
     }
 
@@ -108,7 +108,7 @@ final class BucketCursor {
     BucketCursor bucket() {
         long at = valueOffset();
         if (valueSize() < BoltPage.HEADER_SIZE) {
-            throw file.damaged(at, "expected a bucket");
+            throw file.corruptionError(at, "expected a bucket");
         }
         long root = file.readS64(at);
         return new BucketCursor(
@@ -125,7 +125,7 @@ final class BucketCursor {
     private void advance(byte[] key) {
         int order = Arrays.compareUnsigned(lowerBound, key);
         if (order > 0 || (order == 0 && !lowerBoundInclusive)) {
-            throw file.damaged(page.start(), "the keys of this page are out of order");
+            throw file.corruptionError(page.start(), "the keys of this page are out of order");
         }
         lowerBound = key;
         lowerBoundInclusive = false;

@@ -88,13 +88,13 @@ public final class EtcdDatabase implements Closeable {
     }
 
     /** Lists the keys that match a predicate. Other keys take no memory. */
-    public List<KeyValue> list(Predicate<String> desired, long revision) {
+    public List<KeyValue> list(Predicate<String> keyFilter, long revision) {
         long until = resolveRevision(revision);
         Map<String, KeyValue> live = new HashMap<>();
         RevisionCursor revisionCursor = new RevisionCursor(new PageTraversal(file));
         while (revisionCursor.next() && revisionCursor.revision() <= until) {
             KeyValue write = revisionCursor.read();
-            if (desired.test(write.key())) {
+            if (keyFilter.test(write.key())) {
                 // ISO 8859-1 maps each byte to one character, so binary keys are preserved.
                 String name = new String(write.rawKey(), StandardCharsets.ISO_8859_1);
                 if (revisionCursor.isDeletion()) {
@@ -115,16 +115,16 @@ public final class EtcdDatabase implements Closeable {
      *
      * @return their zero-based positions among the entries of the {@code key} bucket that have a value
      */
-    public BitSet currentWrites(long revision) {
-        return currentWrites(revision, new KeyStates());
+    public BitSet latestWritesAt(long revision) {
+        return latestWritesAt(revision, new KeyStates());
     }
 
-    BitSet currentWrites(long revision, KeyStates states) {
+    BitSet latestWritesAt(long revision, KeyStates states) {
         BitSet current = new BitSet();
         do {
             RevisionCursor revisionCursor = new RevisionCursor(new PageTraversal(file));
             for (int position = 0; revisionCursor.next() && revisionCursor.revision() <= revision; position++) {
-                int slot = states.find(revisionCursor.read().rawKey());
+                int slot = states.findSlot(revisionCursor.read().rawKey());
                 if (slot != KeyStates.OTHER_PASS) {
                     states.set(slot, position, revisionCursor.isDeletion() ? 0 : 1);
                 }

@@ -20,25 +20,26 @@ final class Freelist {
         SnapshotFile file = pages.file();
         long start = pages.markVisited(pages.meta().freelistPage(), 0);
         if (file.readU16(start + 8) != BoltPage.FREELIST) {
-            throw file.damaged(start, "expected the freelist page");
+            throw file.corruptionError(start, "expected the freelist page");
         }
         int small = file.readU16(start + 10);
         long first = start + BoltPage.HEADER_SIZE + (small == COUNT_OVERFLOW ? Long.BYTES : 0);
         long count = small == COUNT_OVERFLOW ? file.readS64(start + BoltPage.HEADER_SIZE) : small;
         BitSet visited = pages.visited();
         if (count < 0 || count > pages.meta().pageCount()) {
-            throw file.damaged(start, "the freelist has more entries than there are pages");
+            throw file.corruptionError(start, "the freelist has more entries than there are pages");
         }
         for (int i = 0; i < count; i++) {
             long page = file.readS64(first + (long) i * Long.BYTES);
             if (page < 2 || page >= pages.meta().pageCount() || visited.get((int) page)) {
-                throw file.damaged(start, "page " + page + " is in the freelist but is not free");
+                throw file.corruptionError(start, "page " + page + " is in the freelist but is not free");
             }
             visited.set((int) page);
         }
         int lost = visited.nextClearBit(2);
         if (lost < pages.meta().pageCount()) {
-            throw file.damaged((long) lost * pages.meta().pageSize(), "page " + lost + " is neither in use nor free");
+            throw file.corruptionError(
+                    (long) lost * pages.meta().pageSize(), "page " + lost + " is neither in use nor free");
         }
     }
 }

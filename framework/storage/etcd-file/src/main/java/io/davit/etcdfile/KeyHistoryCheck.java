@@ -6,12 +6,12 @@ import io.davit.etcdfile.Finding.Kind;
 final class KeyHistoryCheck {
 
     private final SnapshotFile file;
-    private final long compacted;
+    private final long compactedRevision;
     private final KeyStates states = new KeyStates();
 
-    private KeyHistoryCheck(SnapshotFile file, long compacted) {
+    private KeyHistoryCheck(SnapshotFile file, long compactedRevision) {
         this.file = file;
-        this.compacted = compacted;
+        this.compactedRevision = compactedRevision;
     }
 
     static void check(SnapshotFile file, RevisionCursor revisionCursor) {
@@ -27,26 +27,26 @@ final class KeyHistoryCheck {
             long revision = revisionCursor.revision();
             KeyValue write = revisionCursor.read();
             if (revisionCursor.isDeletion()) {
-                delete(revision, write);
+                checkDelete(revision, write);
             } else {
-                put(revision, write);
+                checkPut(revision, write);
             }
         }
     }
 
-    private void delete(long revision, KeyValue write) {
-        int state = states.find(write.rawKey());
+    private void checkDelete(long revision, KeyValue write) {
+        int state = states.findSlot(write.rawKey());
         if (state == KeyStates.OTHER_PASS) {
             return;
         }
-        boolean existed = states.isKnown(state) ? states.version(state) > 0 : revision <= compacted;
+        boolean existed = states.isKnown(state) ? states.version(state) > 0 : revision <= compactedRevision;
         if (!existed) {
             throw corruption(revision, write, "deletes a key that did not exist");
         }
         states.set(state, 0, 0);
     }
 
-    private void put(long revision, KeyValue write) {
+    private void checkPut(long revision, KeyValue write) {
         long created = write.createRevision();
         long version = write.version();
         if (write.modRevision() != revision) {
@@ -60,13 +60,13 @@ final class KeyHistoryCheck {
             throw corruption(
                     revision, write, "cannot be version " + version + " of a key created at revision " + created);
         }
-        int state = states.find(write.rawKey());
+        int state = states.findSlot(write.rawKey());
         if (state == KeyStates.OTHER_PASS) {
             return;
         }
         boolean follows;
         if (!states.isKnown(state)) {
-            follows = version == 1 || revision <= compacted;
+            follows = version == 1 || revision <= compactedRevision;
         } else if (states.version(state) == 0) {
             follows = version == 1;
         } else {
@@ -79,7 +79,7 @@ final class KeyHistoryCheck {
     }
 
     private DamagedException corruption(long revision, KeyValue write, String problem) {
-        return file.damaged(
+        return file.corruptionError(
                 Kind.HISTORY, write.offset(), "revision " + revision + " of " + write.key() + " " + problem);
     }
 }

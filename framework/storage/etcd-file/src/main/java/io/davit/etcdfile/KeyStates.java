@@ -31,11 +31,11 @@ final class KeyStates {
 
     private final long seed = ThreadLocalRandom.current().nextLong();
     private final long maxSlots;
-    private final Deque<Partition> remaining = new ArrayDeque<>();
+    private final Deque<Partition> remainingPartitions = new ArrayDeque<>();
     private Partition partition = new Partition(0, 0);
     private long[] hashes = new long[INITIAL_SLOTS];
     private long[] createRevisions = new long[INITIAL_SLOTS];
-    private long[] versions = unknown(INITIAL_SLOTS);
+    private long[] versions = newVersionArray(INITIAL_SLOTS);
     private int size;
 
     /** Uses at most a fifth of the heap, and twice that while rehashing. */
@@ -48,24 +48,24 @@ final class KeyStates {
     }
 
     /** Returns the slot of a key, which is valid until the next lookup, or {@link #OTHER_PASS}. */
-    int find(byte[] key) {
+    int findSlot(byte[] key) {
         if (size > hashes.length / 4 * 3) {
             if (hashes.length * 2L <= maxSlots) {
                 rebuild(hashes.length * 2);
             } else {
-                split();
+                splitPartition();
             }
         }
         long hash = hash(key);
-        return partition.contains(hash) ? find(hash) : OTHER_PASS;
+        return partition.contains(hash) ? findSlot(hash) : OTHER_PASS;
     }
 
     /** Clears the table and selects the next partition; returns false if all partitions are done. */
     boolean nextPass() {
-        if (remaining.isEmpty()) {
+        if (remainingPartitions.isEmpty()) {
             return false;
         }
-        partition = remaining.pop();
+        partition = remainingPartitions.pop();
         Arrays.fill(versions, UNKNOWN);
         size = 0;
         return true;
@@ -101,7 +101,7 @@ final class KeyStates {
         }
     }
 
-    private int find(long hash) {
+    private int findSlot(long hash) {
         int slot = (int) hash & (hashes.length - 1);
         while (versions[slot] != UNKNOWN && hashes[slot] != hash) {
             slot = (slot + 1) & (hashes.length - 1);
@@ -111,9 +111,9 @@ final class KeyStates {
     }
 
     /** Splits the partition by the hash's high bits, because the low bits select the slot. */
-    private void split() {
+    private void splitPartition() {
         long bit = Long.highestOneBit(~partition.mask());
-        remaining.push(new Partition(partition.mask() | bit, partition.bits() | bit));
+        remainingPartitions.push(new Partition(partition.mask() | bit, partition.bits() | bit));
         partition = new Partition(partition.mask() | bit, partition.bits());
         rebuild(hashes.length);
     }
@@ -124,11 +124,11 @@ final class KeyStates {
         long[] oldVersions = versions;
         hashes = new long[slots];
         createRevisions = new long[slots];
-        versions = unknown(slots);
+        versions = newVersionArray(slots);
         size = 0;
         for (int i = 0; i < oldHashes.length; i++) {
             if (oldVersions[i] != UNKNOWN && partition.contains(oldHashes[i])) {
-                set(find(oldHashes[i]), oldCreated[i], oldVersions[i]);
+                set(findSlot(oldHashes[i]), oldCreated[i], oldVersions[i]);
             }
         }
     }
@@ -142,7 +142,7 @@ final class KeyStates {
         return hash;
     }
 
-    private static long[] unknown(int length) {
+    private static long[] newVersionArray(int length) {
         long[] versions = new long[length];
         Arrays.fill(versions, UNKNOWN);
         return versions;

@@ -56,23 +56,23 @@ final class PageTraversal {
     /** Marks a page and its overflow pages as visited, and returns its file offset. */
     long markVisited(long id, long from) {
         if (id < 2 || id >= meta.pageCount()) {
-            throw file.damaged(from, "reference to invalid page " + id);
+            throw file.corruptionError(from, "reference to invalid page " + id);
         }
         requireComplete(id);
         long start = id * meta.pageSize();
         long overflow = file.readU32(start + 12);
         if (file.readS64(start) != id) {
-            throw file.damaged(start, "expected page " + id);
+            throw file.corruptionError(start, "expected page " + id);
         }
         if (overflow >= meta.pageCount() - id) {
-            throw file.damaged(start, "page " + id + " extends beyond the end of the database");
+            throw file.corruptionError(start, "page " + id + " extends beyond the end of the database");
         }
         requireComplete(id + overflow);
         int first = (int) id;
         int end = (int) (id + overflow + 1);
         int duplicate = visited.nextSetBit(first);
         if (duplicate >= 0 && duplicate < end) {
-            throw file.damaged(start, "page " + duplicate + " is used twice");
+            throw file.corruptionError(start, "page " + duplicate + " is used twice");
         }
         visited.set(first, end);
         return start;
@@ -83,7 +83,7 @@ final class PageTraversal {
      */
     void requireComplete(long last) {
         if (last >= file.databaseSize() / meta.pageSize()) {
-            throw file.invalid(
+            throw file.invalidFileError(
                     Kind.CUT_OFF,
                     "is truncated: only " + file.databaseSize() + " of " + meta.pageCount() * meta.pageSize()
                             + " bytes of the database are present");

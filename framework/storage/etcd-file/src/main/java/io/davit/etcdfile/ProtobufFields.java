@@ -88,7 +88,7 @@ final class ProtobufFields {
     }
 
     DamagedException malformedError() {
-        return file.damaged(start, "expected an etcd protobuf message");
+        return file.corruptionError(start, "expected an etcd protobuf message");
     }
 
     private long readVarint() {

@@ -29,7 +29,8 @@ final class RevisionCursor {
     }
 
     static DamagedException missingBucketError(SnapshotFile file) {
-        return file.invalid(Kind.NOT_A_SNAPSHOT, "is not an etcd snapshot: its database has no bucket named " + BUCKET);
+        return file.invalidFileError(
+                Kind.NOT_A_SNAPSHOT, "is not an etcd snapshot: its database has no bucket named " + BUCKET);
     }
 
     boolean next() {
@@ -54,7 +55,7 @@ final class RevisionCursor {
         try {
             return RevisionKey.read(cursor.key());
         } catch (IllegalArgumentException e) {
-            throw file.damaged(cursor.valueOffset(), "the key of this value is not a valid revision");
+            throw file.corruptionError(cursor.valueOffset(), "the key of this value is not a valid revision");
         }
     }
 

@@ -29,7 +29,7 @@ public record RevisionKey(long revision, long subRevision, boolean deletion) {
         return new RevisionKey(numbers.getLong(), numbers.getLong(Long.BYTES + 1), deletion);
     }
 
-    public byte[] bytes() {
+    public byte[] toBytes() {
         ByteBuffer key = ByteBuffer.allocate(deletion ? SIZE + 1 : SIZE)
                 .putLong(revision)
                 .put((byte) '_')

@@ -101,7 +101,7 @@ final class SnapshotFile implements Closeable {
                 buffer.limit(Math.min(limit, buffer.position() + CHUNK_SIZE));
                 int read = channel.read(buffer, next);
                 if (read < 0) {
-                    throw truncated(next);
+                    throw truncationError(next);
                 }
                 next += read;
             }
@@ -114,18 +114,18 @@ final class SnapshotFile implements Closeable {
     /**
      * @param problem the problem at that offset, phrased as the end of a sentence
      */
-    DamagedException damaged(Kind kind, long at, String problem) {
+    DamagedException corruptionError(Kind kind, long at, String problem) {
         return new DamagedException(kind, path + " is damaged at byte " + at + ": " + problem);
     }
 
-    DamagedException damaged(long at, String problem) {
-        return damaged(Kind.STRUCTURE, at, problem);
+    DamagedException corruptionError(long at, String problem) {
+        return corruptionError(Kind.STRUCTURE, at, problem);
     }
 
     /**
      * @param problem a problem of the whole file, phrased to follow the file name in a sentence
      */
-    DamagedException invalid(Kind kind, String problem) {
+    DamagedException invalidFileError(Kind kind, String problem) {
         return new DamagedException(kind, path + " " + problem);
     }
 
@@ -158,11 +158,12 @@ final class SnapshotFile implements Closeable {
 
     private void requireInBounds(long at, int length) {
         if (at < 0 || length < 0 || at > databaseSize() - length) {
-            throw truncated(databaseSize());
+            throw truncationError(databaseSize());
         }
     }
 
-    private DamagedException truncated(long end) {
-        return invalid(Kind.CUT_OFF, "is truncated: it ends at byte " + end + ", in the middle of the database");
+    private DamagedException truncationError(long end) {
+        return invalidFileError(
+                Kind.CUT_OFF, "is truncated: it ends at byte " + end + ", in the middle of the database");
     }
 }

@@ -28,7 +28,7 @@ final class SnapshotVerifier {
 
     List<Finding> findings() {
         CompletableFuture<Optional<Finding>> checksum = CompletableFuture.supplyAsync(this::verifyChecksum);
-        check(this::verifyDatabase);
+        runCheck(this::verifyDatabase);
         Optional<Finding> mismatch = checksum.join();
         if (findings.stream().noneMatch(finding -> INVALIDATES_CHECKSUM.contains(finding.kind()))) {
             mismatch.ifPresent(findings::add);
@@ -45,13 +45,13 @@ final class SnapshotVerifier {
         while (buckets.next()) {
             String name = buckets.keyText();
             if (!buckets.isBucket()) {
-                throw file.damaged(buckets.valueOffset(), "expected a bucket");
+                throw file.corruptionError(buckets.valueOffset(), "expected a bucket");
             }
             if (RevisionCursor.isKeyBucket(name)) {
                 keys = true;
-                check(() -> KeyHistoryCheck.check(file, new RevisionCursor(file, buckets.bucket())));
+                runCheck(() -> KeyHistoryCheck.check(file, new RevisionCursor(file, buckets.bucket())));
             } else {
-                check(() -> verifyAll(buckets.bucket()));
+                runCheck(() -> verifyAll(buckets.bucket()));
             }
         }
         if (!keys) {
@@ -68,7 +68,7 @@ final class SnapshotVerifier {
         }
     }
 
-    private void check(Runnable part) {
+    private void runCheck(Runnable part) {
         try {
             part.run();
         } catch (DamagedException e) {
@@ -78,7 +78,7 @@ final class SnapshotVerifier {
 
     private Optional<Finding> verifyChecksum() {
         if (!file.hasChecksum()) {
-            return Optional.of(file.invalid(
+            return Optional.of(file.invalidFileError(
                             Kind.NO_CHECKSUM,
                             "has no SHA-256 checksum, so its integrity cannot be verified; etcd restores it only"
                                     + " with --skip-hash-check")
@@ -89,7 +89,7 @@ final class SnapshotVerifier {
             file.read(expected, file.databaseSize());
             return Arrays.equals(expected.array(), computeChecksum())
                     ? Optional.empty()
-                    : Optional.of(file.invalid(
+                    : Optional.of(file.invalidFileError(
                                     Kind.WRONG_CHECKSUM,
                                     "has changed since it was saved: its content does not match its SHA-256 checksum")
                             .finding());

@@ -13,13 +13,13 @@ import org.junit.jupiter.api.io.TempDir;
 class BoltWriterTest {
 
     @TempDir
-    Path temp;
+    Path tempDir;
 
     /** Enough for branches of branches, and values that are larger than a page. */
     @Test
     void roundTrips() throws IOException {
         int count = 100_000;
-        Path file = temp.resolve("db");
+        Path file = tempDir.resolve("db");
         try (BoltWriter writer = new BoltWriter(file)) {
             try (BoltWriter.Bucket bucket = writer.startBucket("numbers")) {
                 for (int i = 0; i < count; i++) {

@@ -14,7 +14,7 @@ import tools.jackson.databind.JsonNode;
 class EtcdDatabaseTest {
 
     @TempDir
-    Path temp;
+    Path tempDir;
 
     @ParameterizedTest
     @EnumSource
@@ -49,6 +49,6 @@ class EtcdDatabaseTest {
     }
 
     private EtcdDatabase open(RecordedSnapshot recorded) throws IOException {
-        return EtcdDatabase.open(Files.write(temp.resolve("snapshot.db"), recorded.snapshot()));
+        return EtcdDatabase.open(Files.write(tempDir.resolve("snapshot.db"), recorded.snapshot()));
     }
 }

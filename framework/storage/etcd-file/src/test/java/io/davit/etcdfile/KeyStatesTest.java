@@ -20,20 +20,20 @@ class KeyStatesTest {
         try (BoltWriter writer = new BoltWriter(file)) {
             try (BoltWriter.Bucket bucket = writer.startBucket("key")) {
                 for (int i = 0; i < 2 * KEYS; i++) {
-                    bucket.put(new RevisionKey(i + 1, 0, false).bytes(), keyValue(i % KEYS));
+                    bucket.put(new RevisionKey(i + 1, 0, false).toBytes(), keyValue(i % KEYS));
                 }
                 for (int key = 0; key < KEYS; key += 2) {
-                    bucket.put(new RevisionKey(2 * KEYS + 1, key, true).bytes(), keyValue(key));
+                    bucket.put(new RevisionKey(2 * KEYS + 1, key, true).toBytes(), keyValue(key));
                 }
             }
             writer.finish();
         }
 
         try (EtcdDatabase database = EtcdDatabase.open(file)) {
-            assertThat(database.currentWrites(2 * KEYS, new KeyStates(1024)).stream()
+            assertThat(database.latestWritesAt(2 * KEYS, new KeyStates(1024)).stream()
                             .toArray())
                     .isEqualTo(IntStream.range(KEYS, 2 * KEYS).toArray());
-            assertThat(database.currentWrites(2 * KEYS + 1, new KeyStates(1024)).stream()
+            assertThat(database.latestWritesAt(2 * KEYS + 1, new KeyStates(1024)).stream()
                             .toArray())
                     .isEqualTo(IntStream.range(KEYS, 2 * KEYS)
                             .filter(i -> i % 2 == 1)

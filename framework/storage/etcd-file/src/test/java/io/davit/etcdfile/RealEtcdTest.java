@@ -22,11 +22,11 @@ class RealEtcdTest {
     private static final int MANY_KEYS = 5000;
 
     @TempDir
-    Path temp;
+    Path tempDir;
 
     @Test
     void matchesEtcdctlOutput() throws IOException, InterruptedException {
-        try (EtcdServer etcd = EtcdServer.start(temp, "--max-txn-ops=10000")) {
+        try (EtcdServer etcd = EtcdServer.start(tempDir, "--max-txn-ops=10000")) {
             etcd.transact(puts(MANY_KEYS, "first"));
             etcd.transact(puts(MANY_KEYS / 2, "second"));
             etcd.run("put", "/registry/large", "x".repeat(100_000));

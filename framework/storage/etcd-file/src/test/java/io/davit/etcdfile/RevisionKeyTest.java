@@ -14,15 +14,15 @@ class RevisionKeyTest {
 
     @Test
     void matchesEtcdsEncoding() {
-        assertThat(new RevisionKey(258, 3, false).bytes()).asHexString().isEqualToIgnoringCase(WRITE);
-        assertThat(new RevisionKey(258, 3, true).bytes()).asHexString().isEqualToIgnoringCase(WRITE + "74");
+        assertThat(new RevisionKey(258, 3, false).toBytes()).asHexString().isEqualToIgnoringCase(WRITE);
+        assertThat(new RevisionKey(258, 3, true).toBytes()).asHexString().isEqualToIgnoringCase(WRITE + "74");
         assertThat(read(WRITE)).isEqualTo(new RevisionKey(258, 3, false));
         assertThat(read(WRITE + "74")).isEqualTo(new RevisionKey(258, 3, true));
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"", "0000000000000102", WRITE + "75", WRITE + "7474", "0000000000000102000000000000000003"})
-    void rejectsOtherKeys(String key) {
+    void rejectsMalformedKeys(String key) {
         assertThatThrownBy(() -> read(key)).isInstanceOf(IllegalArgumentException.class);
     }
 

@@ -53,7 +53,7 @@ public final class Checker {
             Map.entry("google.protobuf.Duration", SimpleType.DURATION),
             Map.entry("optional_type", OptionalType.create(TypeParamType.create("V"))));
 
-    private static CelParserBuilder parser() {
+    private static CelParserBuilder parserBuilder() {
         return CelParserFactory.standardCelParserBuilder()
                 .setOptions(OPTIONS)
                 .setStandardMacros(
@@ -67,12 +67,12 @@ public final class Checker {
     }
 
     private static final class Parser {
-        private static final CelParser INSTANCE = parser().build();
+        private static final CelParser INSTANCE = parserBuilder().build();
     }
 
     private static final class BindingParser {
         private static final CelParser INSTANCE =
-                parser().addMacros(Macros.BIND).build();
+                parserBuilder().addMacros(Macros.BIND).build();
     }
 
     private Checker() {}
@@ -101,8 +101,9 @@ public final class Checker {
         } catch (CelValidationException e) {
             return new Checked.Faulty(String.valueOf(e.getMessage()));
         }
-        CelValidationResult checked =
-                checker(tree.getExpr(), variables, library, patches).build().check(tree);
+        CelValidationResult checked = checkerBuilder(tree.getExpr(), variables, library, patches)
+                .build()
+                .check(tree);
         if (checked.hasError()) {
             compileErrors.addTypeErrors(checked.getErrors(), tree.getExpr(), tree.getSource());
             return new Checked.Faulty(compileErrors.render());
@@ -117,7 +118,7 @@ public final class Checker {
         return compileErrors.isEmpty() ? new Checked.Well(ast) : new Checked.Faulty(compileErrors.render());
     }
 
-    private static CelCheckerBuilder checker(
+    private static CelCheckerBuilder checkerBuilder(
             CelExpr root, Map<String, ? extends DeclaredType> variables, LibrarySet library, boolean patches) {
         ObjectTypes types = new ObjectTypes(patches);
         Map<String, CelFunctionDecl> functions = new LinkedHashMap<>();
@@ -126,18 +127,18 @@ public final class Checker {
             switch (expr.getKind()) {
                 case CALL -> {
                     String name = expr.call().function();
-                    declare(name, library, functions);
+                    declareFunction(name, library, functions);
                     expr.call()
                             .target()
-                            .ifPresent(target ->
-                                    declare(Expressions.qualifiedName(target) + "." + name, library, functions));
+                            .ifPresent(target -> declareFunction(
+                                    Expressions.qualifiedName(target) + "." + name, library, functions));
                 }
-                case STRUCT -> expr.struct().entries().forEach(entry -> types.name(entry.fieldKey()));
+                case STRUCT -> expr.struct().entries().forEach(entry -> types.registerFieldName(entry.fieldKey()));
                 case SELECT -> {
-                    types.name(expr.select().field());
-                    name(Expressions.qualifiedName(expr), variables, types, names);
+                    types.registerFieldName(expr.select().field());
+                    declareIdentifier(Expressions.qualifiedName(expr), variables, types, names);
                 }
-                case IDENT -> name(Expressions.qualifiedName(expr), variables, types, names);
+                case IDENT -> declareIdentifier(Expressions.qualifiedName(expr), variables, types, names);
                 default -> {
                     // Not a reference.
                 }
@@ -151,22 +152,22 @@ public final class Checker {
                 .addVarDeclarations(names.values());
     }
 
-    private static void declare(String name, LibrarySet library, Map<String, CelFunctionDecl> functions) {
+    private static void declareFunction(String name, LibrarySet library, Map<String, CelFunctionDecl> functions) {
         Function function = library.function(name.startsWith(".") ? name.substring(1) : name);
         if (function != null) {
             functions.put(function.name(), function.declaration());
         }
     }
 
-    private static void name(
-            String written,
+    private static void declareIdentifier(
+            String identifier,
             Map<String, ? extends DeclaredType> variables,
             ObjectTypes types,
             Map<String, CelVarDecl> names) {
-        String name = written.startsWith(".") ? written.substring(1) : written;
+        String name = identifier.startsWith(".") ? identifier.substring(1) : identifier;
         DeclaredType variable = variables.get(name);
         if (variable != null) {
-            types.add(variable);
+            types.registerType(variable);
             names.put(name, CelVarDecl.newVarDeclaration(name, variable.celType()));
         } else if (TYPE_NAMES.containsKey(name)) {
             names.put(name, CelVarDecl.newVarDeclaration(name, TypeType.create(TYPE_NAMES.get(name))));

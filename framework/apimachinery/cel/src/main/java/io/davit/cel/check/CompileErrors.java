@@ -149,12 +149,12 @@ final class CompileErrors {
 
     /** Sets the expression to which errors refer. */
     void setRoot(CelExpr root) {
-        negativeLiterals = Expressions.negativeNumbers(root);
+        negativeLiterals = Expressions.negativeLiteralIds(root);
     }
 
     void addTypeErrors(Collection<CelIssue> issues, CelExpr root, CelSource source) {
         setRoot(root);
-        Set<Long> unseen = withinUnknownTypes(issues, root);
+        Set<Long> unseen = idsWithinUnknownTypes(issues, root);
         for (CelIssue issue : issues) {
             String message = issue.getMessage();
             if (unseen.contains(issue.getExprId())) {
@@ -185,7 +185,7 @@ final class CompileErrors {
     }
 
     /** Errors inside an object of an unknown type are suppressed. */
-    private static Set<Long> withinUnknownTypes(Collection<CelIssue> issues, CelExpr root) {
+    private static Set<Long> idsWithinUnknownTypes(Collection<CelIssue> issues, CelExpr root) {
         Set<Long> unknown = new HashSet<>();
         for (CelIssue issue : issues) {
             if (issue.getMessage().startsWith("undeclared reference")) {
@@ -206,7 +206,7 @@ final class CompileErrors {
 
     /** Reports each operand of {@code &&} and {@code ||} separately. */
     private void addOperandErrors(CelIssue issue, String message, CelExpr root, CelSource source) {
-        CelExpr call = find(root, issue.getExprId());
+        CelExpr call = findExpression(root, issue.getExprId());
         if (call == null) {
             add(issue.getSourceLocation(), message);
             return;
@@ -226,7 +226,7 @@ final class CompileErrors {
         CelSourceLocation location = offset == null
                 ? CelSourceLocation.NONE
                 : source.getOffsetLocation(offset).orElse(CelSourceLocation.NONE);
-        add(negativeLiterals.contains(id) ? beforeSign(location) : location, message);
+        add(negativeLiterals.contains(id) ? locationOfSign(location) : location, message);
     }
 
     /** Negative literals, whose position is that of their sign. */
@@ -234,10 +234,10 @@ final class CompileErrors {
 
     private void add(CelIssue issue, String message) {
         CelSourceLocation location = issue.getSourceLocation();
-        add(negativeLiterals.contains(issue.getExprId()) ? beforeSign(location) : location, message);
+        add(negativeLiterals.contains(issue.getExprId()) ? locationOfSign(location) : location, message);
     }
 
-    private CelSourceLocation beforeSign(CelSourceLocation location) {
+    private CelSourceLocation locationOfSign(CelSourceLocation location) {
         String[] lines = text.split("\n", -1);
         String line = location.getLine() < 1 || location.getLine() > lines.length ? "" : lines[location.getLine() - 1];
         int sign = line.lastIndexOf('-', location.getColumn());
@@ -265,7 +265,7 @@ final class CompileErrors {
         return types;
     }
 
-    private static @Nullable CelExpr find(CelExpr root, long id) {
+    private static @Nullable CelExpr findExpression(CelExpr root, long id) {
         CelExpr[] found = new CelExpr[1];
         Expressions.visit(root, expr -> {
             if (expr.id() == id && expr.getKind() == CelExpr.ExprKind.Kind.CALL) {

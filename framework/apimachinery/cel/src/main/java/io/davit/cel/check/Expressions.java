@@ -48,7 +48,7 @@ public final class Expressions {
     }
 
     /** Returns the IDs of the negative number literals in an expression. */
-    static Set<Long> negativeNumbers(CelExpr root) {
+    static Set<Long> negativeLiteralIds(CelExpr root) {
         Set<Long> negative = new HashSet<>();
         visit(root, expr -> {
             if (expr.getKind() != CelExpr.ExprKind.Kind.CONSTANT) {

@@ -115,7 +115,7 @@ final class LiteralValidator {
         List<CelExpr> values = call.args().getFirst().list().elements();
         long[] exprId = {expr.id()};
         String fault = TextFormat.check(format, values.size(), (kind, argument) -> {
-            CelExpr bad = findUnsupported(kind, values.get(argument));
+            CelExpr bad = findUnsupportedArgument(kind, values.get(argument));
             if (bad == null) {
                 return null;
             }
@@ -128,7 +128,7 @@ final class LiteralValidator {
     }
 
     /** Returns the part of a value that a format clause does not support. */
-    private @Nullable CelExpr findUnsupported(char kind, CelExpr value) {
+    private @Nullable CelExpr findUnsupportedArgument(char kind, CelExpr value) {
         if (!TextFormat.fits(kind, ast.getTypeOrThrow(value.id()))) {
             return value;
         }
@@ -137,7 +137,7 @@ final class LiteralValidator {
         }
         if (value.getKind() == CelExpr.ExprKind.Kind.LIST) {
             for (CelExpr element : value.list().elements()) {
-                CelExpr bad = findUnsupported(kind, element);
+                CelExpr bad = findUnsupportedArgument(kind, element);
                 if (bad != null) {
                     return bad;
                 }
@@ -145,8 +145,8 @@ final class LiteralValidator {
         }
         if (value.getKind() == CelExpr.ExprKind.Kind.MAP) {
             for (CelExpr.CelMap.Entry entry : value.map().entries()) {
-                CelExpr bad = findUnsupported(kind, entry.key());
-                bad = bad == null ? findUnsupported(kind, entry.value()) : bad;
+                CelExpr bad = findUnsupportedArgument(kind, entry.key());
+                bad = bad == null ? findUnsupportedArgument(kind, entry.value()) : bad;
                 if (bad != null) {
                     return bad;
                 }
@@ -162,7 +162,7 @@ final class LiteralValidator {
         CelType first = null;
         for (int i = 0; i < expr.list().elements().size(); i++) {
             CelExpr element = expr.list().elements().get(i);
-            CelType type = type(element, expr.list().optionalIndices().contains(i));
+            CelType type = typeOf(element, expr.list().optionalIndices().contains(i));
             if (first == null) {
                 first = type;
             } else if (!first.equals(type)) {
@@ -179,8 +179,8 @@ final class LiteralValidator {
         CelType key = null;
         CelType value = null;
         for (CelExpr.CelMap.Entry entry : expr.map().entries()) {
-            CelType keyType = type(entry.key(), false);
-            CelType valueType = type(entry.value(), entry.optionalEntry());
+            CelType keyType = typeOf(entry.key(), false);
+            CelType valueType = typeOf(entry.value(), entry.optionalEntry());
             if (key == null || value == null) {
                 key = keyType;
                 value = valueType;
@@ -195,7 +195,7 @@ final class LiteralValidator {
         }
     }
 
-    private CelType type(CelExpr expr, boolean optional) {
+    private CelType typeOf(CelExpr expr, boolean optional) {
         CelType type = ast.getTypeOrThrow(expr.id());
         return optional && type instanceof OptionalType ? type.parameters().getFirst() : type;
     }

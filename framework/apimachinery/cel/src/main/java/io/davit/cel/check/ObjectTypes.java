@@ -28,7 +28,7 @@ final class ObjectTypes implements CelTypeProvider {
 
     private final boolean supportsPatches;
     private final Map<String, DeclaredType> types = new HashMap<>();
-    private final Set<String> names = new HashSet<>();
+    private final Set<String> usedFieldNames = new HashSet<>();
 
     /**
      * @param supportsPatches whether to provide the patch types
@@ -38,20 +38,20 @@ final class ObjectTypes implements CelTypeProvider {
     }
 
     /** Registers the object types that the type is or contains. */
-    void add(DeclaredType type) {
+    void registerType(DeclaredType type) {
         if (type.isObject()) {
             types.put(type.celType().name(), type);
             return;
         }
         DeclaredType element = type.element();
         if (element != null) {
-            add(element);
+            registerType(element);
         }
     }
 
     /** Registers a field name that the expression uses. An apply configuration has any field that is requested. */
-    void name(String field) {
-        names.add(field);
+    void registerFieldName(String field) {
+        usedFieldNames.add(field);
     }
 
     @Override
@@ -63,12 +63,12 @@ final class ObjectTypes implements CelTypeProvider {
     public Optional<CelType> findType(String name) {
         DeclaredType type = types.get(name);
         if (type != null) {
-            return Optional.of(StructType.create(name, fieldNames(type), field -> field(type, field)));
+            return Optional.of(StructType.create(name, fieldNames(type), field -> fieldType(type, field)));
         }
         if (supportsPatches && name.equals(Patches.OPERATION)) {
             return Optional.of(StructType.create(
                     name,
-                    ImmutableSet.copyOf(names),
+                    ImmutableSet.copyOf(usedFieldNames),
                     field -> Optional.of(
                             switch (field) {
                                 case "op", "path", "from" -> SimpleType.STRING;
@@ -77,8 +77,8 @@ final class ObjectTypes implements CelTypeProvider {
                             })));
         }
         if (supportsPatches && (name.equals(Patches.OBJECT) || name.startsWith(Patches.OBJECT + "."))) {
-            return Optional.of(
-                    StructType.create(name, ImmutableSet.copyOf(names), unused -> Optional.of(SimpleType.DYN)));
+            return Optional.of(StructType.create(
+                    name, ImmutableSet.copyOf(usedFieldNames), unused -> Optional.of(SimpleType.DYN)));
         }
         return Optional.empty();
     }
@@ -95,12 +95,12 @@ final class ObjectTypes implements CelTypeProvider {
         return all.build();
     }
 
-    private Optional<CelType> field(DeclaredType type, String name) {
+    private Optional<CelType> fieldType(DeclaredType type, String name) {
         DeclaredType field = type.field(name);
         if (field == null) {
             return Optional.empty();
         }
-        add(field);
+        registerType(field);
         return Optional.of(field.celType());
     }
 }

@@ -21,7 +21,7 @@ public final class TypeNames {
             case ANY -> "any";
             default -> type.name();
         };
-        return withParameters(name, type, TypeNames::format);
+        return formatWithParameters(name, type, TypeNames::format);
     }
 
     /** Formats a type as it is declared. */
@@ -32,10 +32,10 @@ public final class TypeNames {
             case ANY -> "google.protobuf.Any";
             default -> type.name();
         };
-        return withParameters(name, type, TypeNames::declared);
+        return formatWithParameters(name, type, TypeNames::declared);
     }
 
-    private static String withParameters(String name, CelType type, Function<CelType, String> parameter) {
+    private static String formatWithParameters(String name, CelType type, Function<CelType, String> parameter) {
         return type.parameters().isEmpty() || type.kind() == CelKind.STRUCT
                 ? name
                 : type.parameters().stream().map(parameter).collect(Collectors.joining(", ", name + "(", ")"));

@@ -24,18 +24,18 @@ final class CallEstimates {
     private static final double NAME_PATTERN_LENGTH = 128;
     private static final long MAX_FORMAT_LENGTH = 64;
 
-    private final Function<List<String>, @Nullable Range> sizes;
+    private final Function<List<String>, @Nullable Range> sizeByPath;
 
     /**
-     * @param sizes returns the size of the value at a path, or null if it is unknown
+     * @param sizeByPath returns the size of the value at a path, or null if it is unknown
      */
-    CallEstimates(Function<List<String>, @Nullable Range> sizes) {
-        this.sizes = sizes;
+    CallEstimates(Function<List<String>, @Nullable Range> sizeByPath) {
+        this.sizeByPath = sizeByPath;
     }
 
     /** Returns null for CEL's standard functions. */
     @Nullable
-    CallEstimate of(String function, String overload, @Nullable Node target, List<Node> args) {
+    CallEstimate estimateCall(String function, String overload, @Nullable Node target, List<Node> args) {
         CallEstimate extension = estimateExtensionCall(overload, target, args);
         return extension != null ? extension : estimateKubernetesCall(function, overload, target, args);
     }
@@ -62,28 +62,28 @@ final class CallEstimates {
         }
         switch (overload) {
             case "list_slice" -> {
-                Range size = size(target);
+                Range size = sizeOf(target);
                 long start = intLiteral(args.get(0), 0);
                 long end = intLiteral(args.get(1), size.max());
                 return allocationCost(1, Range.of(end - start));
             }
             case "list_reverse" -> {
-                return allocationCost(1, size(target));
+                return allocationCost(1, sizeOf(target));
             }
             case "list_flatten" -> {
-                return allocationCost(1, size(target));
+                return allocationCost(1, sizeOf(target));
             }
             case "list_flatten_int" -> {
-                return allocationCost(Range.toDouble(intLiteral(args.getFirst(), Range.MAX_UNSIGNED)), size(target));
+                return allocationCost(Range.toDouble(intLiteral(args.getFirst(), Range.MAX_UNSIGNED)), sizeOf(target));
             }
             case "list_distinct" -> {
-                return allocationCost(2, size(target).times(size(target)));
+                return allocationCost(2, sizeOf(target).times(sizeOf(target)));
             }
             default -> {
                 if (overload.endsWith("_sort")) {
-                    return sortCost(overload, size(target));
+                    return sortCost(overload, sizeOf(target));
                 }
-                return overload.endsWith("_sortByAssociatedKeys") ? sortCost(overload, size(args.getFirst())) : null;
+                return overload.endsWith("_sortByAssociatedKeys") ? sortCost(overload, sizeOf(args.getFirst())) : null;
             }
         }
     }
@@ -94,7 +94,7 @@ final class CallEstimates {
     }
 
     private CallEstimate setOperationCost(List<Node> args, double factor) {
-        Range pairs = size(args.get(0)).times(size(args.get(1)));
+        Range pairs = sizeOf(args.get(0)).times(sizeOf(args.get(1)));
         return CallEstimate.of(pairs.times(factor).plus(Range.ONE));
     }
 
@@ -156,31 +156,31 @@ final class CallEstimates {
                     "getPort",
                     "getEscapedPath",
                     "getQuery" -> CallEstimate.of(1);
-            case "fieldSelector", "labelSelector" -> args.size() == 1 ? selectorCost(size(args.getFirst())) : null;
+            case "fieldSelector", "labelSelector" -> args.size() == 1 ? selectorCost(sizeOf(args.getFirst())) : null;
             case "isSorted", "sum", "max", "min", "indexOf", "lastIndexOf" ->
                 target == null ? null : traversalCost(target);
             case "url", "jsonpatch.escapeKey" ->
-                args.size() == 1 ? linearCost(size(args.getFirst()), TRAVERSAL_COST_FACTOR) : null;
+                args.size() == 1 ? linearCost(sizeOf(args.getFirst()), TRAVERSAL_COST_FACTOR) : null;
             case "lowerAscii", "upperAscii", "substring", "trim" ->
-                target == null ? null : linearCost(size(target), TRAVERSAL_COST_FACTOR);
+                target == null ? null : linearCost(sizeOf(target), TRAVERSAL_COST_FACTOR);
             case "replace" ->
                 target == null || args.size() < 2
                         ? null
-                        : replaceCost(size(target), size(args.get(0)), size(args.get(1)));
-            case "split" -> target == null ? null : splitCost(size(target), args);
+                        : replaceCost(sizeOf(target), sizeOf(args.get(0)), sizeOf(args.get(1)));
+            case "split" -> target == null ? null : splitCost(sizeOf(target), args);
             case "join" -> target == null ? null : joinCost(target, args);
             case "find", "findAll" ->
-                target == null || args.isEmpty() ? null : findCost(size(target), size(args.getFirst()));
+                target == null || args.isEmpty() ? null : findCost(sizeOf(target), sizeOf(args.getFirst()));
             case "cidr", "isIP", "isCIDR", "quantity", "isQuantity", "semver", "isSemver" ->
-                args.isEmpty() ? null : CallEstimate.of(size(args.getFirst()).times(TRAVERSAL_COST_FACTOR));
+                args.isEmpty() ? null : CallEstimate.of(sizeOf(args.getFirst()).times(TRAVERSAL_COST_FACTOR));
             case "ip" ->
                 overload.equals("cidr_ip")
                         ? CallEstimate.of(1)
                         : args.isEmpty()
                                 ? null
-                                : CallEstimate.of(size(args.getFirst()).times(TRAVERSAL_COST_FACTOR));
+                                : CallEstimate.of(sizeOf(args.getFirst()).times(TRAVERSAL_COST_FACTOR));
             case "ip.isCanonical" ->
-                args.isEmpty() ? null : CallEstimate.of(size(args.getFirst()).times(2 * TRAVERSAL_COST_FACTOR));
+                args.isEmpty() ? null : CallEstimate.of(sizeOf(args.getFirst()).times(2 * TRAVERSAL_COST_FACTOR));
             case "containsIP" ->
                 args.isEmpty()
                         ? null
@@ -198,7 +198,7 @@ final class CallEstimates {
             case "validate" ->
                 args.isEmpty()
                         ? null
-                        : CallEstimate.of(size(args.getFirst())
+                        : CallEstimate.of(sizeOf(args.getFirst())
                                 .times(TRAVERSAL_COST_FACTOR)
                                 .times(NAME_PATTERN_LENGTH * REGEX_COST_FACTOR));
             case "_==_" -> args.size() == 2 ? equalityCost(args.get(0), args.get(1)) : null;
@@ -213,15 +213,15 @@ final class CallEstimates {
     }
 
     private CallEstimate traversalCost(Node target) {
-        Node element = element(target);
+        Node element = elementNode(target);
         if (element == null) {
-            return CallEstimate.of(size(target).times(TRAVERSAL_COST_FACTOR));
+            return CallEstimate.of(sizeOf(target).times(TRAVERSAL_COST_FACTOR));
         }
         Range each = Range.ONE;
         if (element.type().kind() == CelKind.STRING || element.type().kind() == CelKind.BYTES) {
-            each = each.plus(size(element).times(TRAVERSAL_COST_FACTOR));
+            each = each.plus(sizeOf(element).times(TRAVERSAL_COST_FACTOR));
         }
-        return CallEstimate.of(size(target).times(each));
+        return CallEstimate.of(sizeOf(target).times(each));
     }
 
     private static CallEstimate linearCost(Range size, double factor) {
@@ -254,11 +254,11 @@ final class CallEstimates {
     }
 
     private static CallEstimate splitCost(Range size, List<Node> args) {
-        long max = args.size() > 1 ? limit(args.get(1), size.max()) : size.max();
+        long max = args.size() > 1 ? literalLimit(args.get(1), size.max()) : size.max();
         return new CallEstimate(size.times(2 * TRAVERSAL_COST_FACTOR), new Range(0, max));
     }
 
-    private static long limit(Node node, long fallback) {
+    private static long literalLimit(Node node, long fallback) {
         CelExpr expr = node.expr();
         return expr != null
                         && expr.getKind() == CelExpr.ExprKind.Kind.CONSTANT
@@ -268,16 +268,16 @@ final class CallEstimates {
     }
 
     private CallEstimate joinCost(Node target, List<Node> args) {
-        Range elements = size(target);
+        Range elements = sizeOf(target);
         Range size = Range.ZERO;
-        Node element = element(target);
+        Node element = elementNode(target);
         if (element != null) {
-            size = elements.times(size(element));
+            size = elements.times(sizeOf(element));
         }
         if (!args.isEmpty()) {
             Range separators = new Range(
                     elements.min() == 0 ? 0 : elements.min() - 1, elements.max() == 0 ? 0 : elements.max() - 1);
-            size = size.plus(size(args.getFirst()).times(separators));
+            size = size.plus(sizeOf(args.getFirst()).times(separators));
         }
         return new CallEstimate(size.times(TRAVERSAL_COST_FACTOR), size);
     }
@@ -292,7 +292,7 @@ final class CallEstimates {
     }
 
     private Range plusParseCost(Range cost, boolean text, List<Node> args) {
-        return text ? cost.plus(size(args.getFirst()).times(TRAVERSAL_COST_FACTOR)) : cost;
+        return text ? cost.plus(sizeOf(args.getFirst()).times(TRAVERSAL_COST_FACTOR)) : cost;
     }
 
     private static @Nullable CallEstimate equalityCost(Node left, Node right) {
@@ -321,16 +321,16 @@ final class CallEstimates {
         };
     }
 
-    private Range size(Node node) {
+    private Range sizeOf(Node node) {
         if (node.size() != null) {
             return node.size();
         }
-        Range size = node.path() == null || node.path().isEmpty() ? null : sizes.apply(node.path());
+        Range size = node.path() == null || node.path().isEmpty() ? null : sizeByPath.apply(node.path());
         return size == null ? Range.UNKNOWN : size;
     }
 
     /** Returns the node for a list's elements, or null if it is not a list. */
-    private static @Nullable Node element(Node list) {
+    private static @Nullable Node elementNode(Node list) {
         if (list.type().parameters().isEmpty()) {
             return null;
         }

@@ -31,10 +31,10 @@ public final class CostEstimator {
     private static final Range OBJECT_COST = Range.of(40);
 
     /** The key and value sizes of a list or map that the expression creates. */
-    private record EntrySizes(boolean list, Range key, Range value) {
+    private record EntrySizes(boolean isList, Range key, Range value) {
 
         static @Nullable EntrySizes union(@Nullable EntrySizes a, @Nullable EntrySizes b) {
-            return a == null || b == null ? null : new EntrySizes(a.list, a.key.union(b.key), a.value.union(b.value));
+            return a == null || b == null ? null : new EntrySizes(a.isList, a.key.union(b.key), a.value.union(b.value));
         }
     }
 
@@ -42,7 +42,7 @@ public final class CostEstimator {
     private record Local(
             @Nullable List<String> path,
             @Nullable Range size,
-            @Nullable EntrySizes entrySizesOf) {}
+            @Nullable EntrySizes entrySizes) {}
 
     private final CelAbstractSyntaxTree ast;
     private final Map<String, ? extends DeclaredType> variables;
@@ -51,7 +51,7 @@ public final class CostEstimator {
      */
     private final @Nullable DeclaredType fallbackType;
 
-    private final CallEstimates calls = new CallEstimates(this::sizeAt);
+    private final CallEstimates callEstimates = new CallEstimates(this::sizeAt);
     private final Map<Long, List<String>> paths = new HashMap<>();
     private final Map<Long, Range> sizes = new HashMap<>();
     private final Map<Long, EntrySizes> entrySizes = new HashMap<>();
@@ -74,7 +74,7 @@ public final class CostEstimator {
         return switch (expr.getKind()) {
             case IDENT -> identCost(expr);
             case SELECT -> selectCost(expr);
-            case CALL -> call(expr);
+            case CALL -> callCost(expr);
             case LIST -> listCost(expr);
             case MAP -> mapCost(expr);
             case STRUCT -> {
@@ -91,7 +91,7 @@ public final class CostEstimator {
 
     private Range identCost(CelExpr expr) {
         String name = expr.ident().name();
-        Local local = local(name);
+        Local local = findLocal(name);
         if (local != null) {
             setPath(expr, local.path());
         } else {
@@ -106,11 +106,11 @@ public final class CostEstimator {
             return cost(select.operand());
         }
         Range sum = cost(select.operand());
-        CelKind kind = type(select.operand()).kind();
+        CelKind kind = typeOf(select.operand()).kind();
         if (kind == CelKind.MAP || kind == CelKind.STRUCT || kind == CelKind.TYPE_PARAM) {
             sum = sum.plus(Range.ONE);
         }
-        setPath(expr, childPath(path(select.operand()), select.field()));
+        setPath(expr, childPath(pathOf(select.operand()), select.field()));
         return sum;
     }
 
@@ -155,11 +155,13 @@ public final class CostEstimator {
     private Range bindingCost(CelExpr expr) {
         CelExpr.CelComprehension fold = expr.comprehension();
         Range sum = cost(fold.iterRange()).plus(cost(fold.accuInit()));
-        push(fold.accuVar(), new Local(path(fold.accuInit()), size(fold.accuInit()), entries(fold.accuInit())));
+        pushLocal(
+                fold.accuVar(),
+                new Local(pathOf(fold.accuInit()), sizeOf(fold.accuInit()), entrySizesOf(fold.accuInit())));
         sum = sum.plus(cost(fold.result()));
-        pop(fold.accuVar());
-        setSize(expr, size(fold.result()));
-        setEntrySizes(expr, entries(fold.result()));
+        popLocal(fold.accuVar());
+        setSize(expr, sizeOf(fold.result()));
+        setEntrySizes(expr, entrySizesOf(fold.result()));
         return sum;
     }
 
@@ -167,35 +169,37 @@ public final class CostEstimator {
         CelExpr.CelComprehension fold = expr.comprehension();
         CelExpr range = fold.iterRange();
         Range sum = cost(range).plus(cost(fold.accuInit()));
-        push(fold.accuVar(), new Local(path(fold.accuInit()), size(fold.accuInit()), entries(fold.accuInit())));
-        EntrySizes entries = entries(range);
-        boolean list = entries == null ? type(range).kind() == CelKind.LIST : entries.list();
+        pushLocal(
+                fold.accuVar(),
+                new Local(pathOf(fold.accuInit()), sizeOf(fold.accuInit()), entrySizesOf(fold.accuInit())));
+        EntrySizes entries = entrySizesOf(range);
+        boolean list = entries == null ? typeOf(range).kind() == CelKind.LIST : entries.isList();
         boolean two = !fold.iterVar2().isEmpty();
         Range keys = entries == null ? null : entries.key();
         Range values = entries == null ? null : entries.value();
         if (two) {
-            push(fold.iterVar(), new Local(childPath(path(range), list ? "@indices" : "@keys"), keys, null));
-            push(fold.iterVar2(), new Local(childPath(path(range), list ? "@items" : "@values"), values, null));
+            pushLocal(fold.iterVar(), new Local(childPath(pathOf(range), list ? "@indices" : "@keys"), keys, null));
+            pushLocal(fold.iterVar2(), new Local(childPath(pathOf(range), list ? "@items" : "@values"), values, null));
         } else {
-            push(
+            pushLocal(
                     fold.iterVar(),
-                    new Local(childPath(path(range), list ? "@items" : "@keys"), list ? values : keys, null));
+                    new Local(childPath(pathOf(range), list ? "@items" : "@keys"), list ? values : keys, null));
         }
         Range iterationCost = cost(fold.loopCondition());
         iterationCost = cost(fold.loopStep()).plus(iterationCost);
-        pop(fold.iterVar());
+        popLocal(fold.iterVar());
         if (two) {
-            pop(fold.iterVar2());
+            popLocal(fold.iterVar2());
         }
         sum = sum.plus(cost(fold.result()));
-        pop(fold.accuVar());
+        popLocal(fold.accuVar());
         Range count = sizeOrUnknown(range);
         sum = sum.plus(count.times(iterationCost));
         switch (fold.accuInit().getKind()) {
-            case CONSTANT -> setSize(expr, size(fold.accuInit()));
+            case CONSTANT -> setSize(expr, sizeOf(fold.accuInit()));
             case LIST, MAP -> {
                 setSize(expr, count);
-                setEntrySizes(expr, entries(fold.loopStep()));
+                setEntrySizes(expr, entrySizesOf(fold.loopStep()));
             }
             default -> {
                 // the size is unknown
@@ -206,20 +210,20 @@ public final class CostEstimator {
 
     // -------- calls
 
-    private Range call(CelExpr expr) {
+    private Range callCost(CelExpr expr) {
         CelExpr.CelCall call = expr.call();
         if (call.function().equals("dyn")) {
             CelExpr value = call.args().getFirst();
             Range cost = cost(value);
-            setSize(expr, size(value));
-            setEntrySizes(expr, entries(value));
+            setSize(expr, sizeOf(value));
+            setEntrySizes(expr, entrySizesOf(value));
             return cost.plus(Range.ONE);
         }
         List<Node> args = new ArrayList<>();
         List<Range> costs = new ArrayList<>();
         for (CelExpr arg : call.args()) {
             costs.add(cost(arg));
-            args.add(node(arg));
+            args.add(toNode(arg));
         }
         List<String> overloads = ast.getReference(expr.id())
                 .map(CelReference::overloadIds)
@@ -232,37 +236,37 @@ public final class CostEstimator {
         Node target = null;
         if (call.target().isPresent()) {
             sum = cost(call.target().get());
-            target = node(call.target().get());
+            target = toNode(call.target().get());
         }
         Range worst = new Range(Range.MAX_UNSIGNED, 0);
         Range result = null;
         for (String overload : overloads) {
-            CallEstimate estimate = estimate(expr, call.function(), overload, target, args, costs);
+            CallEstimate estimate = estimateOverload(expr, call.function(), overload, target, args, costs);
             worst = worst.union(estimate.cost());
             if (estimate.size() != null) {
                 result = result == null ? estimate.size() : result.union(estimate.size());
             }
             if ((overload.equals("index_list") || overload.equals("index_map")) && !args.isEmpty()) {
                 CelExpr indexed = call.args().getFirst();
-                EntrySizes entries = entries(indexed);
+                EntrySizes entries = entrySizesOf(indexed);
                 result = entries == null ? null : entries.value();
-                setPath(expr, childPath(path(indexed), overload.equals("index_list") ? "@items" : "@values"));
+                setPath(expr, childPath(pathOf(indexed), overload.equals("index_list") ? "@items" : "@values"));
             }
             if (result == null) {
-                result = size(expr);
+                result = sizeOf(expr);
             }
         }
         setSize(expr, result);
         return sum.plus(worst);
     }
 
-    private CallEstimate estimate(
+    private CallEstimate estimateOverload(
             CelExpr expr, String function, String overload, @Nullable Node target, List<Node> args, List<Range> costs) {
         Range arguments = Range.ZERO;
         for (Range cost : costs) {
             arguments = arguments.plus(cost);
         }
-        CallEstimate library = calls.of(function, overload, target, args);
+        CallEstimate library = callEstimates.estimateCall(function, overload, target, args);
         if (library != null) {
             return new CallEstimate(library.cost().plus(arguments), library.size());
         }
@@ -273,7 +277,8 @@ public final class CostEstimator {
                         costs.get(0).min(), costs.get(0).plus(costs.get(1)).max()));
             }
             case "conditional" -> {
-                setEntrySizes(expr, EntrySizes.union(entries(call(expr, 1)), entries(call(expr, 2))));
+                setEntrySizes(
+                        expr, EntrySizes.union(entrySizesOf(argumentAt(expr, 1)), entrySizesOf(argumentAt(expr, 2))));
                 Range size = nodeSize(args.get(1)).union(nodeSize(args.get(2)));
                 return new CallEstimate(costs.get(0).plus(costs.get(1).union(costs.get(2))), size);
             }
@@ -284,7 +289,7 @@ public final class CostEstimator {
         }
     }
 
-    private static CelExpr call(CelExpr expr, int argument) {
+    private static CelExpr argumentAt(CelExpr expr, int argument) {
         return expr.call().args().get(argument);
     }
 
@@ -331,7 +336,8 @@ public final class CostEstimator {
             }
             case "add_string", "add_bytes", "add_list" -> {
                 Range size = nodeSize(args.get(0)).plus(nodeSize(args.get(1)));
-                setEntrySizes(expr, EntrySizes.union(entries(call(expr, 0)), entries(call(expr, 1))));
+                setEntrySizes(
+                        expr, EntrySizes.union(entrySizesOf(argumentAt(expr, 0)), entrySizesOf(argumentAt(expr, 1))));
                 return new CallEstimate(
                         overload.equals("add_list") ? Range.ONE : size.times(TRAVERSAL_COST_FACTOR), size);
             }
@@ -359,18 +365,18 @@ public final class CostEstimator {
 
     // -------- sizes and paths
 
-    private Node node(CelExpr expr) {
-        List<String> path = path(expr);
+    private Node toNode(CelExpr expr) {
+        List<String> path = pathOf(expr);
         if (path != null
                 && !path.isEmpty()
                 && (path.getFirst().equals("@result") || path.getFirst().equals("__result__"))) {
             path = null;
         }
-        return new Node(path, type(expr), expr, size(expr));
+        return new Node(path, typeOf(expr), expr, sizeOf(expr));
     }
 
     /** Returns the type of an expression. The name after {@code .?} is a constant without a checked type. */
-    private CelType type(CelExpr expr) {
+    private CelType typeOf(CelExpr expr) {
         return ast.getType(expr.id()).orElse(SimpleType.DYN);
     }
 
@@ -379,11 +385,11 @@ public final class CostEstimator {
     }
 
     private Range sizeOrUnknown(CelExpr expr) {
-        Range size = size(expr);
+        Range size = sizeOf(expr);
         return size == null ? Range.UNKNOWN : size;
     }
 
-    private @Nullable Range size(CelExpr expr) {
+    private @Nullable Range sizeOf(CelExpr expr) {
         Range computed = sizes.get(expr.id());
         if (computed != null) {
             return computed;
@@ -392,17 +398,17 @@ public final class CostEstimator {
         if (written != null) {
             return written;
         }
-        List<String> path = path(expr);
+        List<String> path = pathOf(expr);
         Range declared = path == null || path.isEmpty() ? null : sizeAt(path);
         if (declared != null) {
             sizes.put(expr.id(), declared);
             return declared;
         }
-        if (isScalar(type(expr))) {
+        if (isScalar(typeOf(expr))) {
             return Range.ONE;
         }
         Local local = expr.getKind() == CelExpr.ExprKind.Kind.IDENT
-                ? local(expr.ident().name())
+                ? findLocal(expr.ident().name())
                 : null;
         return local == null ? null : local.size();
     }
@@ -454,9 +460,9 @@ public final class CostEstimator {
                 : new Range(0, type.maxElements() == Long.MAX_VALUE ? Range.MAX_UNSIGNED : type.maxElements());
     }
 
-    private @Nullable List<String> path(CelExpr expr) {
+    private @Nullable List<String> pathOf(CelExpr expr) {
         if (expr.getKind() == CelExpr.ExprKind.Kind.IDENT) {
-            Local local = local(expr.ident().name());
+            Local local = findLocal(expr.ident().name());
             if (local != null) {
                 return local.path();
             }
@@ -484,15 +490,15 @@ public final class CostEstimator {
         }
     }
 
-    private @Nullable EntrySizes entries(CelExpr expr) {
+    private @Nullable EntrySizes entrySizesOf(CelExpr expr) {
         EntrySizes entries = entrySizes.get(expr.id());
         if (entries != null) {
             return entries;
         }
         Local local = expr.getKind() == CelExpr.ExprKind.Kind.IDENT
-                ? local(expr.ident().name())
+                ? findLocal(expr.ident().name())
                 : null;
-        return local == null ? null : local.entrySizesOf();
+        return local == null ? null : local.entrySizes();
     }
 
     private void setEntrySizes(CelExpr expr, @Nullable EntrySizes entries) {
@@ -501,16 +507,16 @@ public final class CostEstimator {
         }
     }
 
-    private @Nullable Local local(String name) {
+    private @Nullable Local findLocal(String name) {
         Deque<Local> shadowed = locals.get(name);
         return shadowed == null ? null : shadowed.peek();
     }
 
-    private void push(String name, Local local) {
+    private void pushLocal(String name, Local local) {
         locals.computeIfAbsent(name, unused -> new ArrayDeque<>()).push(local);
     }
 
-    private void pop(String name) {
+    private void popLocal(String name) {
         locals.getOrDefault(name, new ArrayDeque<>()).poll();
     }
 }

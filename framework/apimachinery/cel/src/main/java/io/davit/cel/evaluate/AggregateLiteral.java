@@ -32,12 +32,12 @@ abstract class AggregateLiteral extends Step {
         @Override
         Object eval(Evaluation evaluation) {
             List<Object> values = new ArrayList<>(elements.length);
-            Object result = fill(evaluation, values);
+            Object result = evaluateEntries(evaluation, values);
             evaluation.addCost(LIST_COST);
             return result;
         }
 
-        private Object fill(Evaluation evaluation, List<Object> values) {
+        private Object evaluateEntries(Evaluation evaluation, List<Object> values) {
             for (int i = 0; i < elements.length; i++) {
                 Object value = elements[i].eval(evaluation);
                 if (value instanceof Failure) {
@@ -71,12 +71,12 @@ abstract class AggregateLiteral extends Step {
 
         @Override
         Object eval(Evaluation evaluation) {
-            Object result = fill(evaluation);
+            Object result = evaluateEntries(evaluation);
             evaluation.addCost(MAP_COST);
             return result;
         }
 
-        private Object fill(Evaluation evaluation) {
+        private Object evaluateEntries(Evaluation evaluation) {
             PlainMap map = new PlainMap();
             for (int i = 0; i < keys.length; i++) {
                 Object key = keys[i].eval(evaluation);
@@ -121,12 +121,12 @@ abstract class AggregateLiteral extends Step {
 
         @Override
         Object eval(Evaluation evaluation) {
-            Object result = fill(evaluation);
+            Object result = evaluateEntries(evaluation);
             evaluation.addCost(OBJECT_COST);
             return result;
         }
 
-        private Object fill(Evaluation evaluation) {
+        private Object evaluateEntries(Evaluation evaluation) {
             Map<String, Object> fields = new LinkedHashMap<>();
             for (int i = 0; i < names.length; i++) {
                 Object value = values[i].eval(evaluation);

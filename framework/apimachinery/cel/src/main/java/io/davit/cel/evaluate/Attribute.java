@@ -43,7 +43,7 @@ final class Attribute extends Step {
                 : new Attribute(new Computed(step));
     }
 
-    Attribute with(Qualifier qualifier) {
+    Attribute withQualifier(Qualifier qualifier) {
         List<Qualifier> longer = new ArrayList<>(qualifiers);
         longer.add(qualifier);
         return new Attribute(base, List.copyOf(longer), false);
@@ -51,7 +51,7 @@ final class Attribute extends Step {
 
     /** Returns a presence test for the qualifier. */
     Attribute presenceTest(Qualifier qualifier) {
-        return new Attribute(base, with(qualifier).qualifiers, true);
+        return new Attribute(base, withQualifier(qualifier).qualifiers, true);
     }
 
     @Override
@@ -94,7 +94,7 @@ final class Attribute extends Step {
             if (part == null) {
                 return optional
                         ? testOnly ? (Object) false : Optional.empty()
-                        : qualifier.missingError(evaluation, value);
+                        : qualifier.notFoundError(evaluation, value);
             }
             value = part;
         }
@@ -139,18 +139,18 @@ final class Attribute extends Step {
     static final class Accumulator extends Base {
 
         private final int slot;
-        private final Step initial;
+        private final Step initialValue;
 
-        Accumulator(int slot, Step initial) {
+        Accumulator(int slot, Step initialValue) {
             this.slot = slot;
-            this.initial = initial;
+            this.initialValue = initialValue;
         }
 
         @Override
         Object resolve(Evaluation evaluation) {
             Object value = evaluation.locals[slot];
             if (value == null) {
-                value = Comprehension.mutableAccumulator(initial.eval(evaluation));
+                value = Comprehension.mutableAccumulator(initialValue.eval(evaluation));
                 evaluation.locals[slot] = value;
             }
             return value;

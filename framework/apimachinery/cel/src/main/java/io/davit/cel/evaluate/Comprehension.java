@@ -60,8 +60,8 @@ final class Comprehension extends Step {
                 for (int i = 0, size = list.size(); i < size; i++) {
                     Object element = list.get(i);
                     boolean more = secondVariableSlot < 0
-                            ? iterate(evaluation, element, null)
-                            : iterate(evaluation, (long) i, element);
+                            ? runIteration(evaluation, element, null)
+                            : runIteration(evaluation, (long) i, element);
                     if (!more) {
                         break;
                     }
@@ -70,7 +70,7 @@ final class Comprehension extends Step {
             case MapValue map -> {
                 for (Object key : map.keys()) {
                     Object value = secondVariableSlot < 0 ? null : map.find(key);
-                    if (!iterate(evaluation, key, value)) {
+                    if (!runIteration(evaluation, key, value)) {
                         break;
                     }
                 }
@@ -85,7 +85,7 @@ final class Comprehension extends Step {
     }
 
     /** Runs one iteration, and returns false if the loop condition ends the loop. */
-    private boolean iterate(Evaluation evaluation, Object first, @org.jspecify.annotations.Nullable Object other) {
+    private boolean runIteration(Evaluation evaluation, Object first, @org.jspecify.annotations.Nullable Object other) {
         evaluation.locals[variableSlot] = first;
         if (secondVariableSlot >= 0) {
             evaluation.locals[secondVariableSlot] = other;

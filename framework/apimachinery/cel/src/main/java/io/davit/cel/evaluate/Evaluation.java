@@ -18,13 +18,13 @@ final class Evaluation {
 
     private final Function<String, @Nullable Object> variables;
     private final long costLimit;
-    private final @Nullable Object[] cache;
+    private final @Nullable Object[] variableCache;
     final @Nullable Object[] locals;
     private long cost;
 
     Evaluation(Function<String, @Nullable Object> variables, int globals, int locals, long costLimit) {
         this.variables = variables;
-        this.cache = new Object[globals];
+        this.variableCache = new Object[globals];
         this.locals = new Object[locals];
         this.costLimit = costLimit;
     }
@@ -32,10 +32,10 @@ final class Evaluation {
     /** Returns the variable's value, which is resolved only once, or null if it is missing. */
     @Nullable
     Object variable(String name, int index) {
-        Object value = cache[index];
+        Object value = variableCache[index];
         if (value == null) {
             value = variables.apply(name);
-            cache[index] = value;
+            variableCache[index] = value;
         }
         return value;
     }

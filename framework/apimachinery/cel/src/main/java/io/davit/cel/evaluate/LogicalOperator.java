@@ -30,14 +30,14 @@ final class LogicalOperator extends Step {
         if (second instanceof Boolean value && value == shortCircuitValue) {
             return shortCircuitValue;
         }
-        Failure failure = failure(first);
+        Failure failure = toFailure(first);
         if (failure == null) {
-            failure = failure(second);
+            failure = toFailure(second);
         }
         return failure == null ? (Object) !shortCircuitValue : failure;
     }
 
-    private static @Nullable Failure failure(Object value) {
+    private static @Nullable Failure toFailure(Object value) {
         return value instanceof Boolean ? null : value instanceof Failure failure ? failure : Failure.NO_SUCH_OVERLOAD;
     }
 }

@@ -20,7 +20,7 @@ final class Membership extends Step {
     }
 
     /** Returns the optimized step, or null if the list has elements other than scalars. */
-    static @Nullable Step of(Step value, ListValue list) {
+    static @Nullable Step tryOptimize(Step value, ListValue list) {
         if (list.size() == 0) {
             return new Constant(false);
         }

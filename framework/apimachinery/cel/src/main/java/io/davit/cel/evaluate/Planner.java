@@ -100,7 +100,7 @@ final class Planner {
         CelExpr.CelSelect select = expr.select();
         Attribute operand = Attribute.of(planExpression(select.operand()));
         Qualifier qualifier = new Qualifier.FieldName(select.field(), false);
-        return select.testOnly() ? operand.presenceTest(qualifier) : operand.with(qualifier);
+        return select.testOnly() ? operand.presenceTest(qualifier) : operand.withQualifier(qualifier);
     }
 
     private Step planCall(CelExpr expr) {
@@ -116,8 +116,8 @@ final class Planner {
             case "_&&_" -> new LogicalOperator(arguments[0], arguments[1], false);
             case "_||_" -> new LogicalOperator(arguments[0], arguments[1], true);
             case "_?_:_" -> new Attribute(new Attribute.Conditional(arguments[0], arguments[1], arguments[2]));
-            case "_[_]" -> Attribute.of(arguments[0]).with(planIndex(arguments[1], false));
-            case "_[?_]", "_?._" -> Attribute.of(arguments[0]).with(planIndex(arguments[1], true));
+            case "_[_]" -> Attribute.of(arguments[0]).withQualifier(planIndex(arguments[1], false));
+            case "_[?_]", "_?._" -> Attribute.of(arguments[0]).withQualifier(planIndex(arguments[1], true));
             case "@not_strictly_false", "__not_strictly_false__" -> new NotStrictlyFalse(arguments[0]);
             case "or" -> new OptionalOr(arguments[0], arguments[1], false);
             case "orValue" -> new OptionalOr(arguments[0], arguments[1], true);
@@ -147,7 +147,7 @@ final class Planner {
         if (overload.equals("in_list")
                 && arguments[1] instanceof Constant constant
                 && constant.value() instanceof ListValue list) {
-            Step membership = Membership.of(arguments[0], list);
+            Step membership = Membership.tryOptimize(arguments[0], list);
             if (membership != null) {
                 return membership;
             }
@@ -225,15 +225,15 @@ final class Planner {
         Step condition = planExpression(fold.loopCondition());
         Step step = planExpression(fold.loopStep());
         if (second >= 0) {
-            restore(fold.iterVar2(), outerSecond);
+            restoreLocal(fold.iterVar2(), outerSecond);
         }
-        restore(fold.iterVar(), outerVariable);
+        restoreLocal(fold.iterVar(), outerVariable);
         Step result = planExpression(fold.result());
-        restore(fold.accuVar(), outerAccumulator);
+        restoreLocal(fold.accuVar(), outerAccumulator);
         return new Comprehension(range, accumulator, variable, second, condition, step, result);
     }
 
-    private void restore(String name, Attribute.@Nullable Base base) {
+    private void restoreLocal(String name, Attribute.@Nullable Base base) {
         if (base == null) {
             locals.remove(name);
         } else {

@@ -25,7 +25,7 @@ abstract class Qualifier {
     abstract @Nullable Object find(Evaluation evaluation, Object value);
 
     /** Returns the error for an absent value. */
-    abstract Failure missingError(Evaluation evaluation, Object value);
+    abstract Failure notFoundError(Evaluation evaluation, Object value);
 
     /** A constant field name. */
     static final class FieldName extends Qualifier {
@@ -44,7 +44,7 @@ abstract class Qualifier {
         }
 
         @Override
-        Failure missingError(Evaluation evaluation, Object value) {
+        Failure notFoundError(Evaluation evaluation, Object value) {
             return absentKeyError(value, name);
         }
     }
@@ -66,7 +66,7 @@ abstract class Qualifier {
         }
 
         @Override
-        Failure missingError(Evaluation evaluation, Object value) {
+        Failure notFoundError(Evaluation evaluation, Object value) {
             return absentKeyError(value, key);
         }
     }
@@ -94,7 +94,7 @@ abstract class Qualifier {
         }
 
         @Override
-        Failure missingError(Evaluation evaluation, Object value) {
+        Failure notFoundError(Evaluation evaluation, Object value) {
             return new Failure("no such key");
         }
     }
@@ -104,12 +104,12 @@ abstract class Qualifier {
             return map.find(key);
         }
         if (value instanceof ListValue list) {
-            return element(list, key);
+            return elementAt(list, key);
         }
         return null;
     }
 
-    private static @Nullable Object element(ListValue list, Object key) {
+    private static @Nullable Object elementAt(ListValue list, Object key) {
         Long index = Numeric.exactInt(key);
         if (index == null) {
             return key instanceof Double || key instanceof Unsigned

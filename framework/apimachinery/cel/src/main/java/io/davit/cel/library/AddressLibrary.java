@@ -68,7 +68,7 @@ final class AddressLibrary {
                                 "cidr_ip",
                                 Types.IP,
                                 List.of(Types.CIDR),
-                                a -> new IpValue(toCidr(a).address()))
+                                a -> new IpValue(cidrArgument(a).address()))
                         .build(),
                 Function.named("isIP")
                         .global(
@@ -87,7 +87,11 @@ final class AddressLibrary {
                                         : parseIp((String) a[0]))
                         .build(),
                 Function.named("family")
-                        .member("ip_family", Types.INT, List.of(Types.IP), a -> ip(a).isV4() ? 4L : 6L)
+                        .member(
+                                "ip_family",
+                                Types.INT,
+                                List.of(Types.IP),
+                                a -> ipArgument(a).isV4() ? 4L : 6L)
                         .build(),
                 predicateFunction("isUnspecified", "ip_is_unspecified", Ip::isUnspecified),
                 predicateFunction("isLoopback", "ip_is_loopback", Ip::isLoopback),
@@ -95,18 +99,22 @@ final class AddressLibrary {
                 predicateFunction("isLinkLocalUnicast", "ip_is_link_local_unicast", Ip::isLinkLocalUnicast),
                 predicateFunction("isGlobalUnicast", "ip_is_global_unicast", AddressLibrary::isGlobalUnicast),
                 Function.named("string")
-                        .global("ip_to_string", Types.STRING, List.of(Types.IP), a -> ip(a).toString())
+                        .global(
+                                "ip_to_string",
+                                Types.STRING,
+                                List.of(Types.IP),
+                                a -> ipArgument(a).toString())
                         .global("cidr_to_string", Types.STRING, List.of(Types.CIDR), a -> ((CidrValue) a[0]).text())
                         .build(),
                 Function.named("cidr")
-                        .global("string_to_cidr", Types.CIDR, List.of(Types.STRING), a -> toCidr((String) a[0]))
+                        .global("string_to_cidr", Types.CIDR, List.of(Types.STRING), a -> parseCidr((String) a[0]))
                         .build(),
                 Function.named("isCIDR")
                         .global(
                                 "is_cidr",
                                 Types.BOOL,
                                 List.of(Types.STRING),
-                                a -> toCidr((String) a[0]) instanceof CidrValue)
+                                a -> parseCidr((String) a[0]) instanceof CidrValue)
                         .build(),
                 Function.named("containsIP")
                         .member(
@@ -125,7 +133,7 @@ final class AddressLibrary {
                                 "cidr_contains_cidr_string",
                                 Types.BOOL,
                                 List.of(Types.CIDR, Types.STRING),
-                                a -> containsCidr(a, toCidr((String) a[1])))
+                                a -> containsCidr(a, parseCidr((String) a[1])))
                         .member(
                                 "cidr_contains_cidr",
                                 Types.BOOL,
@@ -134,30 +142,31 @@ final class AddressLibrary {
                         .build(),
                 Function.named("prefixLength")
                         .member("cidr_prefix_length", Types.INT, List.of(Types.CIDR), a ->
-                                (long) toCidr(a).length())
+                                (long) cidrArgument(a).length())
                         .build(),
                 Function.named("masked")
                         .member(
                                 "cidr_masked",
                                 Types.CIDR,
                                 List.of(Types.CIDR),
-                                a -> new CidrValue(
-                                        new Cidr(toCidr(a).network(), toCidr(a).length())))
+                                a -> new CidrValue(new Cidr(
+                                        cidrArgument(a).network(),
+                                        cidrArgument(a).length())))
                         .build());
     }
 
     private static Function predicateFunction(String name, String id, Predicate<Ip> predicate) {
         List<CelType> parameters = List.of(Types.IP);
         return Function.named(name)
-                .member(id, Types.BOOL, parameters, a -> predicate.test(ip(a)))
+                .member(id, Types.BOOL, parameters, a -> predicate.test(ipArgument(a)))
                 .build();
     }
 
-    private static Ip ip(Object[] arguments) {
+    private static Ip ipArgument(Object[] arguments) {
         return ((IpValue) arguments[0]).ip();
     }
 
-    private static Cidr toCidr(Object[] arguments) {
+    private static Cidr cidrArgument(Object[] arguments) {
         return ((CidrValue) arguments[0]).cidr();
     }
 
@@ -169,14 +178,14 @@ final class AddressLibrary {
 
     private static Object containsIp(Object[] arguments, Object other) {
         return other instanceof IpValue address
-                ? (Object) toCidr(arguments).contains(address.ip())
+                ? (Object) cidrArgument(arguments).contains(address.ip())
                 : invalidArgument(other);
     }
 
     private static Object containsCidr(Object[] arguments, Object other) {
         return other instanceof CidrValue block
-                ? (Object) (toCidr(arguments).length() <= block.cidr().length()
-                        && toCidr(arguments).contains(block.cidr().address()))
+                ? (Object) (cidrArgument(arguments).length() <= block.cidr().length()
+                        && cidrArgument(arguments).contains(block.cidr().address()))
                 : invalidArgument(other);
     }
 
@@ -204,7 +213,7 @@ final class AddressLibrary {
                         + Quoted.of(text) + "): " + IpFault.of(text));
     }
 
-    private static Object toCidr(String text) {
+    private static Object parseCidr(String text) {
         String fault = cidrError(text);
         if (fault != null) {
             String prefix = "network address parse error during conversion from string: ";

@@ -54,11 +54,11 @@ final class Arithmetic {
             }
             case OffsetDateTime left
             when b instanceof Duration right -> {
-                return shift(left, right);
+                return addToTimestamp(left, right);
             }
             case Duration left
             when b instanceof OffsetDateTime right -> {
-                return shift(right, left);
+                return addToTimestamp(right, left);
             }
             case Duration left
             when b instanceof Duration right -> {
@@ -87,7 +87,7 @@ final class Arithmetic {
             }
             case OffsetDateTime left
             when b instanceof Duration right -> {
-                return shift(left, right.negated());
+                return addToTimestamp(left, right.negated());
             }
             case OffsetDateTime left
             when b instanceof OffsetDateTime right -> {
@@ -103,7 +103,7 @@ final class Arithmetic {
         }
     }
 
-    private static Object shift(OffsetDateTime time, Duration by) {
+    private static Object addToTimestamp(OffsetDateTime time, Duration by) {
         try {
             OffsetDateTime result = time.plus(by);
             return Times.inRange(result) ? result : TIMESTAMP_OVERFLOW;

@@ -94,7 +94,7 @@ final class ListLibrary {
                 return element;
             }
             if (previous != null) {
-                Integer order = Ordering.of(previous, element);
+                Integer order = Ordering.compareOrNull(previous, element);
                 if (order != null && order > 0) {
                     return false;
                 }
@@ -110,7 +110,7 @@ final class ListLibrary {
             if (element instanceof Failure) {
                 return element;
             }
-            Integer order = best == null ? Integer.valueOf(desired) : Ordering.of(element, best);
+            Integer order = best == null ? Integer.valueOf(desired) : Ordering.compareOrNull(element, best);
             if (order != null && Integer.signum(order) == desired) {
                 best = element;
             }
@@ -213,7 +213,7 @@ final class ListLibrary {
             if (key instanceof Failure) {
                 return key;
             }
-            if (Ordering.of(key, key) == null && !Numeric.isNumber(key)) {
+            if (Ordering.compareOrNull(key, key) == null && !Numeric.isNumber(key)) {
                 return new Failure("list elements must be comparable");
             }
             if (!TypeName.of(key).equals(type)) {
@@ -222,7 +222,7 @@ final class ListLibrary {
             pairs.add(new SortEntry(key, list.get(i)));
         }
         pairs.sort((a, b) -> {
-            Integer order = Ordering.of(a.key(), b.key());
+            Integer order = Ordering.compareOrNull(a.key(), b.key());
             return order == null ? 0 : order;
         });
         List<Object> result = new ArrayList<>(size);
@@ -339,7 +339,7 @@ final class ListLibrary {
                 Function.named("sets.intersects")
                         .global("list_sets_intersects_list", Types.BOOL, lists, a -> {
                             for (Object element : (ListValue) a[0]) {
-                                if (StandardLibrary.in(element, a[1]) == Boolean.TRUE) {
+                                if (StandardLibrary.evaluateIn(element, a[1]) == Boolean.TRUE) {
                                     return true;
                                 }
                             }
@@ -350,7 +350,7 @@ final class ListLibrary {
 
     private static Object containsAll(ListValue list, ListValue part) {
         for (Object element : part) {
-            Object in = StandardLibrary.in(element, list);
+            Object in = StandardLibrary.evaluateIn(element, list);
             if (in != Boolean.TRUE) {
                 return in;
             }

@@ -12,7 +12,7 @@ final class Ordering {
     private Ordering() {}
 
     /** Returns a negative number, zero or a positive number, or null if the values are not comparable. */
-    static @Nullable Integer of(Object a, Object b) {
+    static @Nullable Integer compareOrNull(Object a, Object b) {
         if (Numeric.isNumber(a) && Numeric.isNumber(b)) {
             return Numeric.compare(a, b);
         }

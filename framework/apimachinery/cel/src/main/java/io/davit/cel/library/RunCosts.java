@@ -17,17 +17,17 @@ final class RunCosts {
     private RunCosts() {}
 
     /** Returns null for the default cost of 1. */
-    static @Nullable RunCost of(String function, String overload) {
-        RunCost versioned = ofOverload(overload);
+    static @Nullable RunCost forCall(String function, String overload) {
+        RunCost versioned = forOverload(overload);
         if (versioned != null) {
             return versioned;
         }
-        RunCost library = ofFunction(function, overload);
-        return library != null ? library : ofStandardOverload(overload);
+        RunCost library = forFunction(function, overload);
+        return library != null ? library : forStandardOverload(overload);
     }
 
     /** Returns the cost function of an overload whose library defines its own. */
-    private static @Nullable RunCost ofOverload(String overload) {
+    private static @Nullable RunCost forOverload(String overload) {
         return switch (overload) {
             case "list_sets_contains_list", "list_sets_intersects_list" ->
                 (a, result) -> 1 + RunCost.sizeWithin(a[0]) * RunCost.sizeWithin(a[1]);
@@ -58,7 +58,7 @@ final class RunCosts {
         return (long) (size * size * factor) + 11;
     }
 
-    private static @Nullable RunCost ofFunction(String function, String overload) {
+    private static @Nullable RunCost forFunction(String function, String overload) {
         return switch (function) {
             // Two checks nearly exhaust the cost limit of one expression.
             case "check" -> (a, result) -> 350_000;
@@ -101,7 +101,7 @@ final class RunCosts {
     }
 
     /** Returns the cost function of a standard CEL overload. */
-    private static @Nullable RunCost ofStandardOverload(String overload) {
+    private static @Nullable RunCost forStandardOverload(String overload) {
         return switch (overload) {
             case "starts_with_string",
                     "ends_with_string",

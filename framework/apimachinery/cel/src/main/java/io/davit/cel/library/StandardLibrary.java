@@ -37,16 +37,18 @@ final class StandardLibrary {
         List<Function> functions = new ArrayList<>();
         for (CelStandardDeclarations.StandardFunction function : CelStandardDeclarations.StandardFunction.values()) {
             CelFunctionDecl declaration = function.functionDecl();
-            Function.Body body = body(declaration.name());
+            Function.Body body = implementationOf(declaration.name());
             if (body != null) {
                 functions.add(Function.standard(
-                        StandardOverloads.of(declaration), body, StandardOverloads.isTypeGuarded(declaration.name())));
+                        StandardOverloads.withCelGoOverloads(declaration),
+                        body,
+                        StandardOverloads.isTypeGuarded(declaration.name())));
             }
         }
         return functions;
     }
 
-    private static Function.@Nullable Body body(String name) {
+    private static Function.@Nullable Body implementationOf(String name) {
         return switch (name) {
             // evaluated by dedicated steps; declared here for the checker
             case "_&&_", "_||_", "_?_:_", "_[_]", "@not_strictly_false" -> unused -> Failure.NO_SUCH_OVERLOAD;
@@ -60,11 +62,11 @@ final class StandardLibrary {
             case "_/_" -> namedOperator(name, Arithmetic::divide, Numeric::isNumber);
             case "_%_" -> namedOperator(name, Arithmetic::remainder, a -> a instanceof Long || a instanceof Unsigned);
             case "-_" -> a -> Arithmetic.negate(a[0]);
-            case "_<_" -> comparison(name, order -> order < 0);
-            case "_<=_" -> comparison(name, order -> order <= 0);
-            case "_>_" -> comparison(name, order -> order > 0);
-            case "_>=_" -> comparison(name, order -> order >= 0);
-            case "@in" -> a -> in(a[0], a[1]);
+            case "_<_" -> comparisonOperator(name, order -> order < 0);
+            case "_<=_" -> comparisonOperator(name, order -> order <= 0);
+            case "_>_" -> comparisonOperator(name, order -> order > 0);
+            case "_>=_" -> comparisonOperator(name, order -> order >= 0);
+            case "@in" -> a -> evaluateIn(a[0], a[1]);
             case "size" -> a -> size(a[0]);
             case "type" -> a -> TypeName.of(a[0]);
             case "dyn" -> a -> a[0];
@@ -120,23 +122,23 @@ final class StandardLibrary {
         boolean test(int order);
     }
 
-    private static Function.Body comparison(String name, OrderPredicate relation) {
+    private static Function.Body comparisonOperator(String name, OrderPredicate relation) {
         return namedOperator(
                 name,
-                (a, b) -> comparison(a, b, relation),
+                (a, b) -> evaluateComparison(a, b, relation),
                 a -> isScalar(a) || a instanceof Boolean || a instanceof Bytes);
     }
 
-    private static Object comparison(Object a, Object b, OrderPredicate relation) {
+    private static Object evaluateComparison(Object a, Object b, OrderPredicate relation) {
         if (Numeric.isNumber(a) && Numeric.isNumber(b)) {
             Integer order = Numeric.compare(a, b);
             return order == null ? new Failure("NaN values cannot be ordered") : (Object) relation.test(order);
         }
-        Integer order = Ordering.of(a, b);
+        Integer order = Ordering.compareOrNull(a, b);
         return order == null ? Failure.NO_SUCH_OVERLOAD : (Object) relation.test(order);
     }
 
-    static Object in(Object value, Object container) {
+    static Object evaluateIn(Object value, Object container) {
         if (container instanceof MapValue map) {
             Object found = map.find(value);
             return found instanceof Failure ? found : (Object) (found != null && map.has(value));

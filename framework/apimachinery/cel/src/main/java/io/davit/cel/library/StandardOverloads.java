@@ -110,7 +110,7 @@ final class StandardOverloads {
         return TYPE_GUARDED_FUNCTIONS.contains(function);
     }
 
-    static CelFunctionDecl of(CelFunctionDecl declaration) {
+    static CelFunctionDecl withCelGoOverloads(CelFunctionDecl declaration) {
         List<CelOverloadDecl> overloads = new ArrayList<>(declaration.overloads());
         switch (declaration.name()) {
             case "duration" ->
@@ -123,14 +123,14 @@ final class StandardOverloads {
                 // cel-go has no others
             }
         }
-        List<String> order = order(declaration.name());
+        List<String> order = overloadOrder(declaration.name());
         if (!order.isEmpty()) {
             overloads.sort(Comparator.comparingInt(overload -> rank(overload.overloadId(), order)));
         }
         return CelFunctionDecl.newFunctionDeclaration(declaration.name(), overloads);
     }
 
-    private static List<String> order(String function) {
+    private static List<String> overloadOrder(String function) {
         if (COMPARISON_OPERATORS.contains(function)) {
             return COMPARISON_ORDER;
         }

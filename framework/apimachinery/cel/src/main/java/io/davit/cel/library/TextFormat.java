@@ -42,7 +42,7 @@ public final class TextFormat {
 
     /** Returns the formatted string, or an error value. */
     static Object format(String format, ListValue arguments) {
-        return walk(format, arguments.size(), (kind, precision, argument) -> {
+        return expandClauses(format, arguments.size(), (kind, precision, argument) -> {
             Object text = formatClause(kind, precision, arguments.get(argument));
             return text instanceof Failure failure
                     ? new Failure("error during formatting: " + failure.message())
@@ -65,7 +65,7 @@ public final class TextFormat {
             // The end of the format string is detected before a missing argument.
             return "unexpected end of string";
         }
-        Object result = walk(format, arguments, (kind, precision, argument) -> {
+        Object result = expandClauses(format, arguments, (kind, precision, argument) -> {
             used[0]++;
             String type = fitting.unfit(kind, argument);
             return type == null ? "" : new Failure("error during formatting: " + unsupportedTypeMessage(kind, type));
@@ -83,7 +83,7 @@ public final class TextFormat {
         return type.kind() == CelKind.DYN || supportedKinds(kind).contains(type.kind());
     }
 
-    private static Object walk(String format, int size, ClauseFormatter clauses) {
+    private static Object expandClauses(String format, int size, ClauseFormatter clauses) {
         StringBuilder result = new StringBuilder();
         int argument = 0;
         int i = 0;

@@ -45,15 +45,16 @@ final class UrlLibrary {
                 io.davit.cel.library.Function.named("isURL")
                         .global("is_url_string", Types.BOOL, List.of(Types.STRING), a -> Url.isRequest((String) a[0]))
                         .build(),
-                accessor("getScheme", "url_get_scheme", Types.STRING, Url::scheme),
-                accessor("getHost", "url_get_host", Types.STRING, Url::host),
-                accessor("getHostname", "url_get_hostname", Types.STRING, Url::hostname),
-                accessor("getPort", "url_get_port", Types.STRING, Url::port),
-                accessor("getEscapedPath", "url_get_escaped_path", Types.STRING, Url::escapedPath),
-                accessor("getQuery", "url_get_query", Types.map(Types.STRING, Types.STRINGS), UrlLibrary::query));
+                accessorFunction("getScheme", "url_get_scheme", Types.STRING, Url::scheme),
+                accessorFunction("getHost", "url_get_host", Types.STRING, Url::host),
+                accessorFunction("getHostname", "url_get_hostname", Types.STRING, Url::hostname),
+                accessorFunction("getPort", "url_get_port", Types.STRING, Url::port),
+                accessorFunction("getEscapedPath", "url_get_escaped_path", Types.STRING, Url::escapedPath),
+                accessorFunction(
+                        "getQuery", "url_get_query", Types.map(Types.STRING, Types.STRINGS), UrlLibrary::parseQuery));
     }
 
-    private static io.davit.cel.library.Function accessor(
+    private static io.davit.cel.library.Function accessorFunction(
             String name, String id, CelType result, Function<Url, Object> part) {
         return io.davit.cel.library.Function.named(name)
                 .member(id, result, List.of(Types.URL), a -> part.apply(((Address) a[0]).url()))
@@ -71,7 +72,7 @@ final class UrlLibrary {
         }
     }
 
-    private static PlainMap query(Url url) {
+    private static PlainMap parseQuery(Url url) {
         PlainMap map = new PlainMap();
         url.values().forEach((key, values) -> map.put(key, new PlainList(new ArrayList<>(values))));
         return map;

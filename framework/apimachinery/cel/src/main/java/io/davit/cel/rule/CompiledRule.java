@@ -46,7 +46,7 @@ record CompiledRule(
                 Declarations.none().with(SELF, self).with(OLD_SELF, rule.hasOptionalOldSelf() ? self.optional() : self);
         return switch (Compiler.compile(rule.rule(), declarations, List.of(Type.BOOL))) {
             case Compilation.Compiled(Program program, Type ignored, CostEstimate cost) ->
-                withMessage(rule, program, cost, declarations, path(rule, schema));
+                withMessage(rule, program, cost, declarations, resolveFieldPath(rule, schema));
             case Compilation.Mistyped ignored -> failed(rule, "cel expression must evaluate to a bool");
             case Compilation.Rejected rejected -> failed(rule, rejected.message());
         };
@@ -97,7 +97,7 @@ record CompiledRule(
         };
     }
 
-    private static String path(ValidationRule rule, ObjectNode schema) {
+    private static String resolveFieldPath(ValidationRule rule, ObjectNode schema) {
         return !rule.fieldPath().isEmpty()
                         && SchemaPath.find(rule.fieldPath(), schema, true)
                                 instanceof SchemaPath.Found(String path, var ignored)

@@ -45,7 +45,7 @@ public final class DefinitionRules implements RuleChecker {
     public List<Cause> rules(FieldPath path, ObjectNode schema, boolean eachMayCost, Predicate<FieldPath> inOrder) {
         SchemaWalker walk = new SchemaWalker(eachMayCost, inOrder);
         walk.visit(path, schema, new NodeContext(true, null, 1L, null));
-        walk.validateTotal(path);
+        walk.validateTotalCost(path);
         return walk.errors.causes();
     }
 
@@ -58,7 +58,7 @@ public final class DefinitionRules implements RuleChecker {
             Schema read = Schema.read(schema);
             FieldErrors errors = new FieldErrors();
             if (!canCompile(Rules.countExpressions(read))) {
-                reportLimit(path, errors);
+                reportExpressionLimit(path, errors);
                 return errors.causes();
             }
             Rules rules = Rules.of(read, resource);
@@ -95,7 +95,7 @@ public final class DefinitionRules implements RuleChecker {
     }
 
     /** Reports the limit only once. */
-    private void reportLimit(FieldPath path, FieldErrors errors) {
+    private void reportExpressionLimit(FieldPath path, FieldErrors errors) {
         if (!limitReported) {
             limitReported = true;
             errors.forbidden(
@@ -197,7 +197,7 @@ public final class DefinitionRules implements RuleChecker {
             List<ValidationRule> rules = ValidationRule.of(written);
             for (int i = 0; i < rules.size(); i++) {
                 if (!canCompile(rules.get(i).messageExpression().isEmpty() ? 1 : 2)) {
-                    reportLimit(path, errors);
+                    reportExpressionLimit(path, errors);
                     return;
                 }
                 validateRule(path.index(i), CompiledRule.compile(rules.get(i), type, source), type, context);
@@ -250,7 +250,7 @@ public final class DefinitionRules implements RuleChecker {
             }
         }
 
-        void validateTotal(FieldPath path) {
+        void validateTotalCost(FieldPath path) {
             if (totalCost <= MAX_TOTAL_COST) {
                 return;
             }

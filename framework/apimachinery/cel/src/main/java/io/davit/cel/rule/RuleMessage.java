@@ -26,7 +26,7 @@ sealed interface RuleMessage {
         if (program == null) {
             return new Told(compiled.rule().failure());
         }
-        return switch (program.evaluate(variables::forMessage, budget)) {
+        return switch (program.evaluate(variables::getForMessageExpression, budget)) {
             case Outcome.OverBudget(Outcome.Limit limit) ->
                 new Stopped(
                         switch (limit) {

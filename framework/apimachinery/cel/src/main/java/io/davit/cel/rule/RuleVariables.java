@@ -17,7 +17,7 @@ record RuleVariables(JsonNode self, @Nullable JsonNode oldSelf, boolean optional
      * uses it too, and never as an optional. Otherwise the expression fails and the static message is used.
      */
     @Nullable
-    Object forMessage(String name) {
+    Object getForMessageExpression(String name) {
         return name.equals(CompiledRule.OLD_SELF) && (optionalOldSelf || !usesOldSelf) ? null : get(name);
     }
 

@@ -40,8 +40,8 @@ public final class Rules {
     private final List<CompiledRule> nodeRules;
     private final boolean hasUntypedRules;
     private final boolean usesOldSelf;
-    private final @Nullable Rules items;
-    private final @Nullable Rules values;
+    private final @Nullable Rules itemRules;
+    private final @Nullable Rules valueRules;
     private final Map<String, Rules> properties;
 
     private Rules(Schema schema, @Nullable Type self, Map<String, Rules> properties) {
@@ -58,14 +58,14 @@ public final class Rules {
         this.usesOldSelf = nodeRules.stream().anyMatch(CompiledRule::usesOldSelf);
         Type element = self == null ? null : self.element();
         Schema elements = schema.items();
-        this.items = elements == null ? null : read(elements, element);
+        this.itemRules = elements == null ? null : compileOrNull(elements, element);
         Schema others = schema.additionalProperties();
-        this.values = others == null ? null : read(others, element);
+        this.valueRules = others == null ? null : compileOrNull(others, element);
     }
 
     /** Returns the rules of a schema, or null if it has none. */
     public static @Nullable Rules of(Schema schema, boolean resourceRoot) {
-        return hasRules(schema) ? read(schema, Type.of(schema, resourceRoot)) : null;
+        return hasRules(schema) ? compileOrNull(schema, Type.of(schema, resourceRoot)) : null;
     }
 
     private static boolean hasRules(@Nullable Schema schema) {
@@ -76,25 +76,25 @@ public final class Rules {
                         || schema.properties().values().stream().anyMatch(Rules::hasRules));
     }
 
-    private static @Nullable Rules read(Schema schema, @Nullable Type self) {
-        Rules all = new Rules(schema, self, properties(schema, self));
+    private static @Nullable Rules compileOrNull(Schema schema, @Nullable Type self) {
+        Rules all = new Rules(schema, self, compileProperties(schema, self));
         boolean none = all.nodeRules.isEmpty()
                 && !all.hasUntypedRules
-                && all.items == null
-                && all.values == null
+                && all.itemRules == null
+                && all.valueRules == null
                 && all.properties.isEmpty();
         return none ? null : all;
     }
 
     /** Fields that are not accessible have no rules, unless only their name makes them inaccessible. */
-    private static Map<String, Rules> properties(Schema schema, @Nullable Type self) {
+    private static Map<String, Rules> compileProperties(Schema schema, @Nullable Type self) {
         Map<String, Rules> properties = new LinkedHashMap<>();
         schema.properties().forEach((name, property) -> {
             String escaped = Escaping.escape(name);
             Type type = escaped == null
                     ? Type.of(property, property.embeddedResource())
                     : self == null ? null : self.fields().get(escaped);
-            Rules rules = type == null ? null : read(property, type);
+            Rules rules = type == null ? null : compileOrNull(property, type);
             if (rules != null) {
                 properties.put(name, rules);
             }
@@ -124,18 +124,18 @@ public final class Rules {
     /**
      * Validates an update.
      *
-     * @param change the correlation of old and new, for ratcheting unchanged invalid values
+     * @param correlation the correlation of old and new, for ratcheting unchanged invalid values
      * @param warn receives the ratcheted errors
      */
     public void checkUpdate(
             FieldPath at,
             JsonNode value,
             JsonNode old,
-            @Nullable Correlation change,
+            @Nullable Correlation correlation,
             Budget budget,
             FieldErrors errors,
             Consumer<String> warn) {
-        new ValidationPass(budget, errors, warn).validateValue(this, at, value, old, change, null);
+        new ValidationPass(budget, errors, warn).validateValue(this, at, value, old, correlation, null);
     }
 
     /** One validation pass over a value. */
@@ -153,25 +153,30 @@ public final class Rules {
         }
 
         /**
-         * @param change the correlation with the old value, or null if there is none
-         * @param above the correlation of the nearest ancestor that has one
+         * @param correlation the correlation with the old value, or null if there is none
+         * @param parentCorrelation the correlation of the nearest ancestor that has one
          */
         void validateValue(
                 Rules rules,
                 FieldPath at,
                 JsonNode value,
                 @Nullable JsonNode old,
-                @Nullable Correlation change,
-                @Nullable Correlation above) {
+                @Nullable Correlation correlation,
+                @Nullable Correlation parentCorrelation) {
             if (value.isNull() || stopped) {
                 return;
             }
             validateExpressions(
-                    rules, at, value, old == null || old.isNull() ? null : old, change == null ? above : change);
+                    rules,
+                    at,
+                    value,
+                    old == null || old.isNull() ? null : old,
+                    correlation == null ? parentCorrelation : correlation);
             switch (value) {
                 case ArrayNode list
-                when rules.items != null -> validateList(rules, rules.items, at, list, old, change, above);
-                case ObjectNode map -> validateMap(rules, at, map, old, change, above);
+                when rules.itemRules != null ->
+                    validateList(rules, rules.itemRules, at, list, old, correlation, parentCorrelation);
+                case ObjectNode map -> validateMap(rules, at, map, old, correlation, parentCorrelation);
                 default -> {
                     // A scalar has no children.
                 }
@@ -184,8 +189,8 @@ public final class Rules {
                 FieldPath at,
                 ArrayNode list,
                 @Nullable JsonNode old,
-                @Nullable Correlation change,
-                @Nullable Correlation above) {
+                @Nullable Correlation correlation,
+                @Nullable Correlation parentCorrelation) {
             OldElements before = OldElements.of(old, rules.schema);
             for (int i = 0; i < list.size() && !stopped; i++) {
                 JsonNode element = list.get(i);
@@ -194,8 +199,8 @@ public final class Rules {
                         at.index(i),
                         element,
                         before.like(element),
-                        change == null ? null : change.index(i),
-                        change == null ? above : change);
+                        correlation == null ? null : correlation.index(i),
+                        correlation == null ? parentCorrelation : correlation);
             }
         }
 
@@ -204,26 +209,27 @@ public final class Rules {
                 FieldPath at,
                 ObjectNode map,
                 @Nullable JsonNode old,
-                @Nullable Correlation change,
-                @Nullable Correlation above) {
+                @Nullable Correlation correlation,
+                @Nullable Correlation parentCorrelation) {
             ObjectNode before = old instanceof ObjectNode members ? members : null;
-            boolean top = above == null;
+            boolean top = parentCorrelation == null;
             for (Map.Entry<String, JsonNode> member : map.properties()) {
                 String name = member.getKey();
                 Rules propertyRules = rules.properties.get(name);
-                Rules below = propertyRules == null ? rules.values : propertyRules;
+                Rules below = propertyRules == null ? rules.valueRules : propertyRules;
                 if (below == null || stopped) {
                     continue;
                 }
                 // Both objects were converted to the same version and kind.
-                boolean sameVisibleValue = top && change != null && (name.equals("apiVersion") || name.equals("kind"));
+                boolean sameVisibleValue =
+                        top && correlation != null && (name.equals("apiVersion") || name.equals("kind"));
                 validateValue(
                         below,
                         propertyRules == null ? at.key(name) : at.child(name),
                         member.getValue(),
                         before == null ? null : before.get(name),
-                        change == null || sameVisibleValue ? null : change.key(name),
-                        sameVisibleValue ? null : change == null ? above : change);
+                        correlation == null || sameVisibleValue ? null : correlation.key(name),
+                        sameVisibleValue ? null : correlation == null ? parentCorrelation : correlation);
             }
         }
 
@@ -238,7 +244,7 @@ public final class Rules {
             }
             for (int i = 0; i < rules.nodeRules.size() && !stopped; i++) {
                 if (i == 0 && budget.exhausted()) {
-                    stop(at, rules.type, OUT_OF_BUDGET);
+                    abortValidation(at, rules.type, OUT_OF_BUDGET);
                     return;
                 }
                 validateExpression(rules.nodeRules.get(i), rules, at, value, old, nearest);
@@ -266,7 +272,7 @@ public final class Rules {
             RuleVariables variables = new RuleVariables(value, old, optional, rules.usesOldSelf);
             switch (program.evaluate(variables::get, budget)) {
                 case Outcome.OverBudget(Outcome.Limit limit) ->
-                    stop(
+                    abortValidation(
                             at,
                             type,
                             switch (limit) {
@@ -323,7 +329,7 @@ public final class Rules {
         /** Reports a failed rule. The error omits the value if it is an object or a list. */
         private static void reportFailure(
                 ValidationRule rule, String type, FieldPath path, JsonNode value, String text, FieldErrors errors) {
-            String displayValue = type.equals("object") || type.equals("array") ? "" : ": " + ValueFormat.of(value);
+            String displayValue = type.equals("object") || type.equals("array") ? "" : ": " + ValueFormat.format(value);
             switch (rule.reason() == null ? "" : rule.reason()) {
                 case "FieldValueForbidden" -> errors.forbidden(path, text);
                 case "FieldValueRequired" -> errors.required(path, text);
@@ -337,7 +343,7 @@ public final class Rules {
             }
         }
 
-        private void stop(FieldPath at, String type, String reason) {
+        private void abortValidation(FieldPath at, String type, String reason) {
             errors.invalid(at, type, reason);
             stopped = true;
         }

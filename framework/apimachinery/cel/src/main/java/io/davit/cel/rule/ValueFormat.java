@@ -9,7 +9,7 @@ final class ValueFormat {
 
     private ValueFormat() {}
 
-    static String of(JsonNode value) {
+    static String format(JsonNode value) {
         return value.isNumber() ? GoNumber.text(value) : Json.text(value);
     }
 }

@@ -19,10 +19,10 @@ public final class Patches {
 
     /** Returns the constructor of a type, which maps fields to an object or a failure. */
     public static Function<Map<String, Object>, Object> maker(String typeName) {
-        return typeName.equals(OPERATION) ? Patches::operation : fields -> new StructValue(typeName, fields);
+        return typeName.equals(OPERATION) ? Patches::toPatchOperation : fields -> new StructValue(typeName, fields);
     }
 
-    private static Object operation(Map<String, Object> fields) {
+    private static Object toPatchOperation(Map<String, Object> fields) {
         for (Map.Entry<String, Object> field : fields.entrySet()) {
             String name = field.getKey();
             if (STRING_FIELDS.contains(name)) {

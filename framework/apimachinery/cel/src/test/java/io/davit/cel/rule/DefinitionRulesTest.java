@@ -15,7 +15,7 @@ class DefinitionRulesTest {
 
     @Test
     void reportsUncompilableAndNonBooleanRules() {
-        assertThat(errors("{\"type\":\"integer\"}", "{\"rule\":\"self > \"}", "{\"rule\":\"self + 1\"}"))
+        assertThat(validationErrors("{\"type\":\"integer\"}", "{\"rule\":\"self > \"}", "{\"rule\":\"self + 1\"}"))
                 .hasSize(2)
                 .anySatisfy(text -> assertThat(text)
                         .startsWith(
@@ -28,7 +28,7 @@ class DefinitionRulesTest {
 
     @Test
     void requiresStringMessageExpressions() {
-        assertThat(errors("{\"type\":\"integer\"}", "{\"rule\":\"self > 1\",\"messageExpression\":\"self\"}"))
+        assertThat(validationErrors("{\"type\":\"integer\"}", "{\"rule\":\"self > 1\",\"messageExpression\":\"self\"}"))
                 .singleElement()
                 .asString()
                 .startsWith("schema.x-kubernetes-validations[0].messageExpression: ")
@@ -37,18 +37,18 @@ class DefinitionRulesTest {
 
     @Test
     void forbidsOldSelfOnUncorrelatableFields() {
-        assertThat(errors("""
+        assertThat(validationErrors("""
                 {"type":"array","maxItems":3,"items":{"type":"integer","x-kubernetes-validations":[{"rule":"self == oldSelf"}]}}"""))
                 .containsExactly("schema.items.x-kubernetes-validations[0].rule: Invalid value: \"self == oldSelf\":"
                         + " oldSelf cannot be used on the uncorrelatable portion of the schema within schema");
-        assertThat(errors("{\"type\":\"integer\"}", "{\"rule\":\"self > 1\",\"optionalOldSelf\":true}"))
+        assertThat(validationErrors("{\"type\":\"integer\"}", "{\"rule\":\"self > 1\",\"optionalOldSelf\":true}"))
                 .containsExactly("schema.x-kubernetes-validations[0].optionalOldSelf: Invalid value: true:"
                         + " may not be set if oldSelf is not used in rule");
     }
 
     @Test
     void rejectsRulesOnUntypedSchemas() {
-        assertThat(errors("{\"x-kubernetes-preserve-unknown-fields\":true}", "{\"rule\":\"true\"}"))
+        assertThat(validationErrors("{\"x-kubernetes-preserve-unknown-fields\":true}", "{\"rule\":\"true\"}"))
                 .singleElement()
                 .asString()
                 .contains("unable to convert structural schema to CEL declarations");
@@ -62,7 +62,7 @@ class DefinitionRulesTest {
     }
 
     @Test
-    void evaluatesDefaults() {
+    void validatesDefaultValuesAgainstRules() {
         ObjectNode schema = parse("""
                 {"type":"integer","default":7,"x-kubernetes-validations":[{"rule":"self < 5"}]}""");
         assertThat(rules.defaults().check(FieldPath.of("default"), schema.path("default"), schema, false))
@@ -85,7 +85,7 @@ class DefinitionRulesTest {
                 .satisfies(cause -> assertThat(cause.message()).endsWith("must not exceed 10000"));
     }
 
-    private List<String> errors(String schema, String... written) {
+    private List<String> validationErrors(String schema, String... written) {
         ObjectNode tree = parse(schema);
         if (written.length > 0) {
             tree.set("x-kubernetes-validations", Json.parse("[" + String.join(",", written) + "]"));

@@ -49,7 +49,7 @@ class RulesTest {
     }
 
     @Test
-    void skipsAbsentValues() {
+    void skipsRulesOfAbsentOrNullFields() {
         assertThat(validateCreate("{\"name\":null}")).isEmpty();
         assertThat(validateCreate("{}")).isEmpty();
     }

@@ -51,7 +51,7 @@ public final class Section {
     }
 
     public boolean has(String name) {
-        return !isAbsent(read(name));
+        return !isAbsent(readField(name));
     }
 
     /** Checks the fields {@code apiVersion} and {@code kind}. */
@@ -75,13 +75,13 @@ public final class Section {
 
     /** Reads a string, which may be empty; null if absent. */
     public @Nullable String textOrNull(String name) {
-        JsonNode value = read(name);
+        JsonNode value = readField(name);
         return isAbsent(value) ? null : text(value, at(name));
     }
 
     /** Reads a string that must not be empty. */
     public String requiredText(String name) {
-        JsonNode value = read(name);
+        JsonNode value = readField(name);
         String text = text(name);
         if (text.isEmpty() && (isAbsent(value) || value.isString())) {
             errors.required(at(name), "");
@@ -91,7 +91,7 @@ public final class Section {
 
     /** Reads a string or a number as a string, for fields such as {@code cpu: 8}; empty if absent. */
     public String textOrNumber(String name) {
-        JsonNode value = read(name);
+        JsonNode value = readField(name);
         return value.isNumber() ? value.asString() : text(name);
     }
 
@@ -110,7 +110,7 @@ public final class Section {
 
     public List<String> texts(String name) {
         List<String> texts = new ArrayList<>();
-        JsonNode list = list(name);
+        JsonNode list = readList(name);
         for (int i = 0; i < list.size(); i++) {
             texts.add(text(list.path(i), at(name).index(i)));
         }
@@ -153,7 +153,7 @@ public final class Section {
     }
 
     public boolean flag(String name, boolean defaultValue) {
-        JsonNode value = read(name);
+        JsonNode value = readField(name);
         if (!isAbsent(value) && !value.isBoolean()) {
             errors.invalid(at(name), "must be true or false, not " + typeOf(value));
         }
@@ -162,7 +162,7 @@ public final class Section {
 
     /** Returns an integer field, or the default if it is absent. */
     public long number(String name, long defaultValue) {
-        JsonNode value = read(name);
+        JsonNode value = readField(name);
         if (!isAbsent(value) && !value.isIntegralNumber()) {
             errors.invalid(at(name), "must be an integer, not " + typeOf(value));
         }
@@ -171,13 +171,13 @@ public final class Section {
 
     /** Reads a nested object; empty if absent. */
     public Section section(String name) {
-        return new Section(read(name), at(name), errors);
+        return new Section(readField(name), at(name), errors);
     }
 
     /** Reads a list of objects; empty if absent. */
     public List<Section> sections(String name) {
         List<Section> sections = new ArrayList<>();
-        JsonNode list = list(name);
+        JsonNode list = readList(name);
         for (int i = 0; i < list.size(); i++) {
             sections.add(new Section(list.path(i), at(name).index(i), errors));
         }
@@ -203,8 +203,8 @@ public final class Section {
         return "";
     }
 
-    private JsonNode list(String name) {
-        JsonNode list = read(name);
+    private JsonNode readList(String name) {
+        JsonNode list = readField(name);
         if (!isAbsent(list) && !list.isArray()) {
             errors.invalid(at(name), "must be a list, not " + typeOf(list));
             return Json.array();
@@ -212,7 +212,7 @@ public final class Section {
         return list;
     }
 
-    private JsonNode read(String name) {
+    private JsonNode readField(String name) {
         knownKeys.add(name);
         return node.path(name);
     }

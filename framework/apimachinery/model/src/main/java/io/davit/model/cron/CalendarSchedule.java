@@ -35,9 +35,9 @@ final class CalendarSchedule extends CronSchedule {
         this.zone = zone;
         this.minutes = CronField.MINUTE.parseValues(fields.get(0));
         this.hours = CronField.HOUR.parseValues(fields.get(1));
-        this.daysOfMonth = DayField.ofMonth(fields.get(2), extended);
+        this.daysOfMonth = DayField.parseDayOfMonth(fields.get(2), extended);
         this.months = CronField.MONTH.parseValues(fields.get(3));
-        this.daysOfWeek = DayField.ofWeek(fields.get(4), extended);
+        this.daysOfWeek = DayField.parseDayOfWeek(fields.get(4), extended);
     }
 
     @Override

@@ -23,13 +23,13 @@ record CronField(int min, int max, List<String> names) {
     /** @param wildcard whether it is {@code *} or {@code ?} with a step of 1 */
     record Range(BitSet values, boolean wildcard) {}
 
-    static List<String> elements(String field) {
+    static List<String> splitElements(String field) {
         return Stream.of(field.split(",", -1)).filter(each -> !each.isEmpty()).toList();
     }
 
     BitSet parseValues(String field) {
         BitSet values = new BitSet();
-        elements(field).forEach(element -> values.or(parseRange(element).values()));
+        splitElements(field).forEach(element -> values.or(parseRange(element).values()));
         return values;
     }
 
@@ -81,13 +81,13 @@ record CronField(int min, int max, List<String> names) {
 
     private static long parseNumber(String text) {
         if (!text.matches("[-+]?[0-9]+")) {
-            throw notAnInteger(text, "invalid syntax");
+            throw invalidIntegerError(text, "invalid syntax");
         }
         long number;
         try {
             number = Long.parseLong(text);
         } catch (NumberFormatException e) {
-            throw notAnInteger(text, "value out of range");
+            throw invalidIntegerError(text, "value out of range");
         }
         if (number < 0) {
             throw new IllegalArgumentException("negative number (" + number + ") not allowed: " + text);
@@ -95,7 +95,7 @@ record CronField(int min, int max, List<String> names) {
         return number;
     }
 
-    private static IllegalArgumentException notAnInteger(String text, String reason) {
+    private static IllegalArgumentException invalidIntegerError(String text, String reason) {
         return new IllegalArgumentException(
                 "failed to parse int from " + text + ": strconv.Atoi: parsing " + Json.quote(text) + ": " + reason);
     }

@@ -17,7 +17,7 @@ import java.util.Optional;
  */
 public abstract sealed class CronSchedule permits CalendarSchedule, IntervalSchedule {
 
-    private static final String EVERY = "@every ";
+    private static final String EVERY_PREFIX = "@every ";
 
     CronSchedule() {}
 
@@ -55,10 +55,10 @@ public abstract sealed class CronSchedule permits CalendarSchedule, IntervalSche
         if (spec.startsWith("@") && extended) {
             spec = spec.toLowerCase(Locale.ROOT);
         }
-        if (spec.startsWith(EVERY)) {
+        if (spec.startsWith(EVERY_PREFIX)) {
             return new IntervalSchedule(parseInterval(spec));
         }
-        return new CalendarSchedule(spec.startsWith("@") ? expand(spec) : spec, zone, extended);
+        return new CalendarSchedule(spec.startsWith("@") ? expandMacro(spec) : spec, zone, extended);
     }
 
     private static ZoneId parseZone(String name) {
@@ -71,13 +71,13 @@ public abstract sealed class CronSchedule permits CalendarSchedule, IntervalSche
 
     private static Duration parseInterval(String spec) {
         try {
-            return Durations.parse(spec.substring(EVERY.length()));
+            return Durations.parse(spec.substring(EVERY_PREFIX.length()));
         } catch (UnreadableException e) {
             throw new IllegalArgumentException("failed to parse duration " + spec + ": " + e.message(), e);
         }
     }
 
-    private static String expand(String macro) {
+    private static String expandMacro(String macro) {
         return switch (macro) {
             case "@yearly", "@annually" -> "0 0 1 1 *";
             case "@monthly" -> "0 0 1 * *";

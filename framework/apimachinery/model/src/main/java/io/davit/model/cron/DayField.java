@@ -24,20 +24,20 @@ record DayField(List<Predicate<LocalDate>> elements, boolean wildcard) {
             Pattern.compile("(?:7|7-" + WEEKDAY + "|" + WEEKDAY + "-7|([1-6]|mon|tue|wed|thu|fri|sat)-sun)(/[0-9]+)?");
     private static final CronField MONDAY_TO_SUNDAY = new CronField(0, 7, CronField.DAY_OF_WEEK.names());
 
-    static DayField ofMonth(String field, boolean extended) {
+    static DayField parseDayOfMonth(String field, boolean extended) {
         return parse(
                 field,
                 CronField.DAY_OF_MONTH,
                 LocalDate::getDayOfMonth,
-                element -> extended ? dayOfMonthExtension(element) : Optional.empty());
+                element -> extended ? parseDayOfMonthExtension(element) : Optional.empty());
     }
 
-    static DayField ofWeek(String field, boolean extended) {
+    static DayField parseDayOfWeek(String field, boolean extended) {
         return parse(
                 field,
                 CronField.DAY_OF_WEEK,
                 DayField::dayOfWeek,
-                element -> extended ? dayOfWeekExtension(element) : Optional.empty());
+                element -> extended ? parseDayOfWeekExtension(element) : Optional.empty());
     }
 
     boolean matches(LocalDate date) {
@@ -52,7 +52,7 @@ record DayField(List<Predicate<LocalDate>> elements, boolean wildcard) {
         List<Predicate<LocalDate>> elements = new ArrayList<>();
         BitSet days = new BitSet();
         boolean wildcard = false;
-        for (String element : CronField.elements(field)) {
+        for (String element : CronField.splitElements(field)) {
             Optional<Predicate<LocalDate>> extension = extensions.apply(element.toLowerCase(Locale.ROOT));
             if (extension.isPresent()) {
                 elements.add(extension.get());
@@ -67,7 +67,7 @@ record DayField(List<Predicate<LocalDate>> elements, boolean wildcard) {
     }
 
     /** {@code L}, {@code L-3}, {@code 15W} and {@code LW}. */
-    private static Optional<Predicate<LocalDate>> dayOfMonthExtension(String element) {
+    private static Optional<Predicate<LocalDate>> parseDayOfMonthExtension(String element) {
         Matcher last = LAST_DAY.matcher(element);
         if (last.matches()) {
             int offset = last.group(1) == null ? 0 : Integer.parseInt(last.group(1));
@@ -98,7 +98,7 @@ record DayField(List<Predicate<LocalDate>> elements, boolean wildcard) {
     }
 
     /** {@code 5L}, {@code FRI#2}, and ranges in which Sunday is the seventh day. */
-    private static Optional<Predicate<LocalDate>> dayOfWeekExtension(String element) {
+    private static Optional<Predicate<LocalDate>> parseDayOfWeekExtension(String element) {
         Matcher nth = NTH_WEEKDAY.matcher(element);
         if (nth.matches()) {
             long weekday = CronField.DAY_OF_WEEK.parseValue(nth.group(1)) % 7;

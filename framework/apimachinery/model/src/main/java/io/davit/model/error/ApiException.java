@@ -105,13 +105,13 @@ public final class ApiException extends RuntimeException {
         String description = group.isEmpty() ? kind : kind + "." + group;
         return new ApiException(
                 Reason.INVALID,
-                description + " \"" + name + "\" is invalid" + (causes.isEmpty() ? "" : ": " + join(causes)),
+                description + " \"" + name + "\" is invalid" + (causes.isEmpty() ? "" : ": " + formatCauses(causes)),
                 Details.of(name, group, kind).withCauses(causes));
     }
 
     /** Creates the error for field errors that kube-apiserver reports as an internal error instead of as Invalid. */
     public static ApiException unexplained(List<Cause> causes) {
-        return new ApiException(Reason.UNKNOWN, join(causes));
+        return new ApiException(Reason.UNKNOWN, formatCauses(causes));
     }
 
     public static ApiException methodNotSupported(GroupResource resource, String verb) {
@@ -142,7 +142,7 @@ public final class ApiException extends RuntimeException {
     }
 
     /** Joins messages as Kubernetes does: without duplicates, and in brackets if there are several. */
-    private static String join(List<Cause> causes) {
+    private static String formatCauses(List<Cause> causes) {
         Set<String> texts = new LinkedHashSet<>();
         for (Cause cause : causes) {
             texts.add(cause.field().isEmpty() ? cause.message() : cause.field() + ": " + cause.message());

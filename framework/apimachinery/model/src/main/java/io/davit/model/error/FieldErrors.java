@@ -38,7 +38,8 @@ public final class FieldErrors {
     public void notSupported(FieldPath field, @Nullable Object value, Collection<String> supported) {
         List<String> quoted = supported.stream().map(Quoted::of).toList();
         String detail = quoted.isEmpty() ? "" : "supported values: " + String.join(", ", quoted);
-        String formatted = value instanceof String text ? Quoted.json(StringNode.valueOf(text)) : formatValue(value);
+        String formatted =
+                value instanceof String text ? Quoted.toHtmlSafeJson(StringNode.valueOf(text)) : formatValue(value);
         add("FieldValueNotSupported", "Unsupported value: " + formatted, detail, field);
     }
 

@@ -15,17 +15,17 @@ public final class Quoted {
      */
     public static String of(String text) {
         StringBuilder out = new StringBuilder(text.length() + 2).append('"');
-        text.codePoints().forEach(c -> append(c, out));
+        text.codePoints().forEach(c -> appendEscaped(c, out));
         return out.append('"').toString();
     }
 
-    /** Formats a string with {@link #of}, and any other value with {@link #json}. */
+    /** Formats a string with {@link #of}, and any other value with {@link #toHtmlSafeJson}. */
     public static String value(JsonNode value) {
-        return value.isString() ? of(value.stringValue()) : json(value);
+        return value.isString() ? of(value.stringValue()) : toHtmlSafeJson(value);
     }
 
     /** Returns HTML-escaped JSON. It does not use the mapper, whose package depends on this one. */
-    static String json(JsonNode value) {
+    static String toHtmlSafeJson(JsonNode value) {
         return value.toString()
                 .replace("<", "\\u003c")
                 .replace(">", "\\u003e")
@@ -34,7 +34,7 @@ public final class Quoted {
                 .replace("\u2029", "\\u2029");
     }
 
-    private static void append(int c, StringBuilder out) {
+    private static void appendEscaped(int c, StringBuilder out) {
         switch (c) {
             case 0x07 -> out.append("\\a");
             case '\b' -> out.append("\\b");

@@ -26,12 +26,12 @@ public final class PortableFiles {
 
     /** Returns the attributes that create a file which only its owner can read and write. */
     public static FileAttribute<?>[] ownerOnlyFile(Path file) {
-        return permissions(file, "rw-------");
+        return permissionAttributes(file, "rw-------");
     }
 
     /** Returns the attributes that create a directory which only its owner can enter. */
     public static FileAttribute<?>[] ownerOnlyDirectory(Path directory) {
-        return permissions(directory, "rwx------");
+        return permissionAttributes(directory, "rwx------");
     }
 
     /** Syncs a directory, so that its entries survive a power failure. On Windows, Java cannot open a directory. */
@@ -57,7 +57,7 @@ public final class PortableFiles {
                 .replaceAll(match -> "%%%02X".formatted((int) match.group().charAt(0)));
     }
 
-    private static FileAttribute<?>[] permissions(Path path, String permissions) {
+    private static FileAttribute<?>[] permissionAttributes(Path path, String permissions) {
         return isPosix(path)
                 ? new FileAttribute<?>[] {
                     PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString(permissions))

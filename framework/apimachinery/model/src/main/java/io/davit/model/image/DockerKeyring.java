@@ -46,7 +46,7 @@ public final class DockerKeyring {
                     ? decodeJson(data.apply(".dockerconfigjson")).path("auths")
                     : decodeJson(legacy);
             entries.addAll(auths.propertyStream()
-                    .map(each -> entry(each.getKey(), each.getValue()))
+                    .map(each -> parseEntry(each.getKey(), each.getValue()))
                     .toList());
             return true;
         } catch (JacksonException | IllegalArgumentException e) {
@@ -72,7 +72,7 @@ public final class DockerKeyring {
         return Json.mapper().readTree(Base64.getMimeDecoder().decode(base64));
     }
 
-    private static Entry entry(String url, JsonNode login) {
+    private static Entry parseEntry(String url, JsonNode login) {
         String[] scope = (url.replaceFirst("^https?://", "").replaceFirst("(/v[12])?/?$", "") + "/").split("/", 2);
         byte[] auth = Base64.getMimeDecoder().decode(login.path("auth").asString(""));
         String[] pair = new String(auth, StandardCharsets.UTF_8).split(":", 2);

@@ -17,10 +17,10 @@ public record ImageReference(String registry, String repository, String tag, Str
     public static final String DOCKER_HUB = "docker.io";
 
     private static final int MAX_LENGTH = 512;
-    private static final String HOST = "[A-Za-z0-9-]+(?:\\.[A-Za-z0-9-]+)*(?::[1-9][0-9]{0,4})?";
-    private static final String SEGMENT = "[a-z0-9]+(?:[._-]+[a-z0-9]+)*";
-    private static final Pattern QUALIFIED_REFERENCE =
-            Pattern.compile("%s(?:/%s)+(?::\\w[\\w.-]*)?(?:@sha256:[0-9a-f]{64})?".formatted(HOST, SEGMENT));
+    private static final String HOST_REGEX = "[A-Za-z0-9-]+(?:\\.[A-Za-z0-9-]+)*(?::[1-9][0-9]{0,4})?";
+    private static final String SEGMENT_REGEX = "[a-z0-9]+(?:[._-]+[a-z0-9]+)*";
+    private static final Pattern QUALIFIED_REFERENCE = Pattern.compile(
+            "%s(?:/%s)+(?::\\w[\\w.-]*)?(?:@sha256:[0-9a-f]{64})?".formatted(HOST_REGEX, SEGMENT_REGEX));
 
     public ImageReference {
         if (registry.equals(DOCKER_HUB) && !repository.contains("/")) {

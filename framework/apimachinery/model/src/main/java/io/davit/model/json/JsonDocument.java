@@ -107,7 +107,7 @@ public record JsonDocument(JsonNode root, List<String> duplicates) {
         if (!Double.isFinite(value)) {
             throw ApiException.badRequest("a number is too big for a double");
         }
-        return Numbers.of(value);
+        return Numbers.toNumberNode(value);
     }
 
     /** The parser's position, which is formatted as a path only for a duplicate. */

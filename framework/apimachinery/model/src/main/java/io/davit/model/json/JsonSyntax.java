@@ -58,7 +58,7 @@ final class JsonSyntax {
                 }
             } else if (depth == 0) {
                 if (position < text.length) {
-                    throw invalid(next(), "after top-level value");
+                    throw invalidCharacterError(next(), "after top-level value");
                 }
                 return;
             } else {
@@ -73,7 +73,7 @@ final class JsonSyntax {
                 } else if (c == (object ? '}' : ']')) {
                     depth--;
                 } else {
-                    throw invalid(c, object ? "after object key:value pair" : "after array element");
+                    throw invalidCharacterError(c, object ? "after object key:value pair" : "after array element");
                 }
             }
         }
@@ -82,13 +82,13 @@ final class JsonSyntax {
     private void scanKey() throws SyntaxError {
         int c = next();
         if (c != '"') {
-            throw invalid(c, "looking for beginning of object key string");
+            throw invalidCharacterError(c, "looking for beginning of object key string");
         }
         scanString();
         skipSpace();
         c = next();
         if (c != ':') {
-            throw invalid(c, "after object key");
+            throw invalidCharacterError(c, "after object key");
         }
     }
 
@@ -101,13 +101,13 @@ final class JsonSyntax {
             case '-' -> {
                 int digit = nextOrSpace();
                 if (!isDigit(digit)) {
-                    throw invalid(digit, "in numeric literal");
+                    throw invalidCharacterError(digit, "in numeric literal");
                 }
                 scanNumber(digit);
             }
             default -> {
                 if (!isDigit(c)) {
-                    throw invalid(c, "looking for beginning of value");
+                    throw invalidCharacterError(c, "looking for beginning of value");
                 }
                 scanNumber(c);
             }
@@ -121,7 +121,7 @@ final class JsonSyntax {
                 return;
             }
             if (c < 0x20) {
-                throw invalid(c, "in string literal");
+                throw invalidCharacterError(c, "in string literal");
             }
             if (c == '\\') {
                 scanEscape();
@@ -135,11 +135,11 @@ final class JsonSyntax {
             for (int i = 0; i < 4; i++) {
                 int hex = nextOrSpace();
                 if (Character.digit(hex, 16) < 0) {
-                    throw invalid(hex, "in \\u hexadecimal character escape");
+                    throw invalidCharacterError(hex, "in \\u hexadecimal character escape");
                 }
             }
         } else if ("\"\\/bfnrt".indexOf(c) < 0) {
-            throw invalid(c, "in string escape code");
+            throw invalidCharacterError(c, "in string escape code");
         }
     }
 
@@ -147,7 +147,7 @@ final class JsonSyntax {
         for (int i = 1; i < word.length(); i++) {
             int c = nextOrSpace();
             if (c != word.charAt(i)) {
-                throw invalid(c, "in literal " + word + " (expecting '" + word.charAt(i) + "')");
+                throw invalidCharacterError(c, "in literal " + word + " (expecting '" + word.charAt(i) + "')");
             }
         }
     }
@@ -160,7 +160,7 @@ final class JsonSyntax {
             position++;
             int c = nextOrSpace();
             if (!isDigit(c)) {
-                throw invalid(c, "after decimal point in numeric literal");
+                throw invalidCharacterError(c, "after decimal point in numeric literal");
             }
             scanDigits();
         }
@@ -171,7 +171,7 @@ final class JsonSyntax {
             }
             int c = nextOrSpace();
             if (!isDigit(c)) {
-                throw invalid(c, "in exponent of numeric literal");
+                throw invalidCharacterError(c, "in exponent of numeric literal");
             }
             scanDigits();
         }
@@ -209,7 +209,7 @@ final class JsonSyntax {
         return c >= '0' && c <= '9';
     }
 
-    private static SyntaxError invalid(int c, String location) {
+    private static SyntaxError invalidCharacterError(int c, String location) {
         return new SyntaxError("invalid character " + quote(c) + " " + location);
     }
 

@@ -17,11 +17,11 @@ final class Numbers extends JsonNodeFactory {
 
     @Override
     public NumericNode numberNode(double value) {
-        return of(value);
+        return toNumberNode(value);
     }
 
     /** {@code value} must be finite. */
-    static NumericNode of(double value) {
+    static NumericNode toNumberNode(double value) {
         BigDecimal exact = new BigDecimal(Double.toString(value)).stripTrailingZeros();
         boolean plain = value == Math.rint(value) && Math.abs(value) < EXPONENT_THRESHOLD;
         return DecimalNode.valueOf(plain ? exact.setScale(0) : exact);

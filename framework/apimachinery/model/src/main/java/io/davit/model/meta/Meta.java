@@ -37,32 +37,32 @@ public final class Meta {
     }
 
     public String name() {
-        return text("name");
+        return stringField("name");
     }
 
     public String generateName() {
-        return text("generateName");
+        return stringField("generateName");
     }
 
     /** Returns the namespace; empty for a cluster-scoped object. */
     public String namespace() {
-        return text("namespace");
+        return stringField("namespace");
     }
 
     public String uid() {
-        return text("uid");
+        return stringField("uid");
     }
 
     public String resourceVersion() {
-        return text("resourceVersion");
+        return stringField("resourceVersion");
     }
 
     public String creationTimestamp() {
-        return text("creationTimestamp");
+        return stringField("creationTimestamp");
     }
 
     public String deletionTimestamp() {
-        return text("deletionTimestamp");
+        return stringField("deletionTimestamp");
     }
 
     public boolean isTerminating() {
@@ -80,11 +80,11 @@ public final class Meta {
     }
 
     public Map<String, String> labels() {
-        return map("labels");
+        return mapField("labels");
     }
 
     public Map<String, String> annotations() {
-        return map("annotations");
+        return mapField("annotations");
     }
 
     public List<String> finalizers() {
@@ -143,11 +143,11 @@ public final class Meta {
         }
     }
 
-    private String text(String field) {
+    private String stringField(String field) {
         return object.path("metadata").path(field).asString("");
     }
 
-    private Map<String, String> map(String field) {
+    private Map<String, String> mapField(String field) {
         Map<String, String> all = new LinkedHashMap<>();
         object.path("metadata")
                 .path(field)

@@ -19,9 +19,9 @@ public final class Labels {
     private static final String[] NAME_EXAMPLES = {"MyName", "my.name", "123-abc"};
 
     private static final NamePattern NAME_PART = NamePattern.of(NAME_MESSAGE, NAME_REGEX, NAME_EXAMPLES);
-    private static final NamePattern KEY =
+    private static final NamePattern KEY_PATTERN =
             NamePattern.of("a valid label key " + NAME_MESSAGE, NAME_REGEX, NAME_EXAMPLES);
-    private static final NamePattern VALUE = NamePattern.of(
+    private static final NamePattern VALUE_PATTERN = NamePattern.of(
             "a valid label must be an empty string or consist of alphanumeric characters, '-', '_' or '.', and must start and end"
                     + " with an alphanumeric character",
             "(" + NAME_REGEX + ")?",
@@ -35,17 +35,17 @@ public final class Labels {
     public static List<String> key(String value) {
         int slash = value.indexOf('/');
         if (slash != value.lastIndexOf('/')) {
-            return List.of(
-                    KEY.message() + " with an optional DNS subdomain prefix and '/' (e.g. 'example.com/MyName')");
+            return List.of(KEY_PATTERN.message()
+                    + " with an optional DNS subdomain prefix and '/' (e.g. 'example.com/MyName')");
         }
         List<String> problems = slash < 0 ? new ArrayList<>() : validatePrefix(value.substring(0, slash));
-        problems.addAll(name(value.substring(slash + 1)));
+        problems.addAll(validateNamePart(value.substring(slash + 1)));
         return problems;
     }
 
     /** Validates a label value, which has at most 63 bytes and may be empty. */
     public static List<String> value(String value) {
-        return check(value, VALUE, "");
+        return validateLengthAndPattern(value, VALUE_PATTERN, "");
     }
 
     private static List<String> validatePrefix(String prefix) {
@@ -60,21 +60,21 @@ public final class Labels {
         return problems;
     }
 
-    private static List<String> name(String name) {
+    private static List<String> validateNamePart(String name) {
         if (name.isEmpty()) {
             // An empty name also fails the pattern, and both errors are reported.
             return List.of("name part must be non-empty", "name part " + NAME_PART.message());
         }
-        return check(name, NAME_PART, "name part ");
+        return validateLengthAndPattern(name, NAME_PART, "name part ");
     }
 
-    private static List<String> check(String value, NamePattern pattern, String before) {
+    private static List<String> validateLengthAndPattern(String value, NamePattern pattern, String messagePrefix) {
         List<String> problems = new ArrayList<>();
         if (value.getBytes(StandardCharsets.UTF_8).length > Names.LABEL_MAX) {
-            problems.add(before + maxLengthMessage(Names.LABEL_MAX));
+            problems.add(messagePrefix + maxLengthMessage(Names.LABEL_MAX));
         }
         if (!pattern.matches(value)) {
-            problems.add(before + pattern.message());
+            problems.add(messagePrefix + pattern.message());
         }
         return problems;
     }

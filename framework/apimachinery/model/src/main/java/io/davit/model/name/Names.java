@@ -83,7 +83,7 @@ public final class Names {
 
     /** Validates a lowercase RFC 1123 subdomain. */
     public static List<String> dns1123Subdomain(String value) {
-        return check(value, SUBDOMAIN_MAX, DNS_1123_SUBDOMAIN);
+        return validateLengthAndPattern(value, SUBDOMAIN_MAX, DNS_1123_SUBDOMAIN);
     }
 
     /** Like {@link #dns1123Subdomain}, for kinds with declarative validation, whose length error says bytes. */
@@ -100,7 +100,7 @@ public final class Names {
 
     /** Like {@link #dns1123Subdomain}, but allows underscores in labels. */
     public static List<String> dns1123SubdomainWithUnderscore(String value) {
-        return check(value, SUBDOMAIN_MAX, DNS_1123_SUBDOMAIN_WITH_UNDERSCORE);
+        return validateLengthAndPattern(value, SUBDOMAIN_MAX, DNS_1123_SUBDOMAIN_WITH_UNDERSCORE);
     }
 
     /** Validates a subdomain that is prefixed with {@code *.}. */
@@ -114,11 +114,11 @@ public final class Names {
 
     /** Validates an RFC 1035 label, which must start with a letter, as Service names did before 1.36. */
     public static List<String> dns1035Label(String value) {
-        return check(value, LABEL_MAX, DNS_1035_LABEL);
+        return validateLengthAndPattern(value, LABEL_MAX, DNS_1035_LABEL);
     }
 
     public static List<String> cIdentifier(String value) {
-        return check(value, Integer.MAX_VALUE, C_IDENTIFIER);
+        return validateLengthAndPattern(value, Integer.MAX_VALUE, C_IDENTIFIER);
     }
 
     /**
@@ -126,7 +126,7 @@ public final class Names {
      * rule.
      */
     public static List<String> envVarName(String value) {
-        List<String> problems = check(value, Integer.MAX_VALUE, ENV_VAR_NAME);
+        List<String> problems = validateLengthAndPattern(value, Integer.MAX_VALUE, ENV_VAR_NAME);
         problems.addAll(validateDotSegments(value));
         return problems;
     }
@@ -147,18 +147,18 @@ public final class Names {
 
     /** Validates a key of a ConfigMap or Secret. */
     public static List<String> configMapKey(String value) {
-        List<String> problems = check(value, SUBDOMAIN_MAX, CONFIG_KEY);
+        List<String> problems = validateLengthAndPattern(value, SUBDOMAIN_MAX, CONFIG_KEY);
         problems.addAll(validateDotSegments(value));
         return problems;
     }
 
     public static List<String> httpHeaderName(String value) {
-        return check(value, Integer.MAX_VALUE, HTTP_HEADER_NAME);
+        return validateLengthAndPattern(value, Integer.MAX_VALUE, HTTP_HEADER_NAME);
     }
 
     /** Validates a percentage such as {@code 93%}. */
     public static List<String> percent(String value) {
-        return check(value, Integer.MAX_VALUE, PERCENT);
+        return validateLengthAndPattern(value, Integer.MAX_VALUE, PERCENT);
     }
 
     /** Validates the name of a container port (RFC 6335). */
@@ -206,7 +206,7 @@ public final class Names {
     }
 
     /** Checks the length in bytes, although the message says characters. The message in {@link Labels} says bytes. */
-    private static List<String> check(String value, int max, NamePattern pattern) {
+    private static List<String> validateLengthAndPattern(String value, int max, NamePattern pattern) {
         List<String> problems = validateLength(value, max);
         if (!pattern.matches(value)) {
             problems.add(pattern.message());

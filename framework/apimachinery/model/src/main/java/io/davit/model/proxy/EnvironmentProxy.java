@@ -53,7 +53,7 @@ public final class EnvironmentProxy extends ProxySelector {
     public synchronized void setAsDefault() {
         if (previousSelector == null
                 && !Stream.of("http", "https")
-                        .flatMap(scheme -> forScheme(scheme).stream())
+                        .flatMap(scheme -> proxyForScheme(scheme).stream())
                         .toList()
                         .isEmpty()) {
             previousSelector = ProxySelector.getDefault();
@@ -64,17 +64,17 @@ public final class EnvironmentProxy extends ProxySelector {
 
     /** Returns whether the target is exempt from the proxy. */
     public boolean isDirect(URI target) {
-        String direct = ALWAYS_DIRECT + "," + variable("NO_PROXY").orElse("");
+        String direct = ALWAYS_DIRECT + "," + environmentVariable("NO_PROXY").orElse("");
         return Stream.of(direct.toLowerCase(Locale.ROOT).split("[,\\s]+")).anyMatch(rule -> matches(rule, target));
     }
 
     public boolean hasHttpsProxy() {
-        return variable("HTTPS_PROXY").isPresent();
+        return environmentVariable("HTTPS_PROXY").isPresent();
     }
 
-    private Optional<URI> forScheme(String scheme) {
+    private Optional<URI> proxyForScheme(String scheme) {
         String name = scheme.toUpperCase(Locale.ROOT) + "_PROXY";
-        return variable(name).map(value -> {
+        return environmentVariable(name).map(value -> {
             try {
                 URI url = new URI(value.contains("://") ? value : "http://" + value);
                 if ("http".equals(url.getScheme()) && url.getHost() != null) {
@@ -92,7 +92,7 @@ public final class EnvironmentProxy extends ProxySelector {
         if (isDirect(target)) {
             return List.of(Proxy.NO_PROXY);
         }
-        return forScheme(target.getScheme())
+        return proxyForScheme(target.getScheme())
                 .map(url -> List.of(new Proxy(
                         Proxy.Type.HTTP,
                         InetSocketAddress.createUnresolved(url.getHost(), url.getPort() < 0 ? 80 : url.getPort()))))
@@ -123,7 +123,7 @@ public final class EnvironmentProxy extends ProxySelector {
     /** Returns an authenticator if a proxy's URL has credentials. */
     private Optional<Authenticator> authenticator() {
         if (Stream.of("HTTPS_PROXY", "HTTP_PROXY")
-                .noneMatch(name -> variable(name).orElse("").contains("@"))) {
+                .noneMatch(name -> environmentVariable(name).orElse("").contains("@"))) {
             return Optional.empty();
         }
         // By default, the JDK does not use Basic authentication for CONNECT.
@@ -147,7 +147,7 @@ public final class EnvironmentProxy extends ProxySelector {
         return address != null && (range == null ? address.equals(Ip.lenient(cidr)) : range.contains(address));
     }
 
-    private Optional<String> variable(String name) {
+    private Optional<String> environmentVariable(String name) {
         return Stream.of(name, name.toLowerCase(Locale.ROOT))
                 .map(each -> environment.getOrDefault(each, "").strip())
                 .filter(value -> !value.isEmpty())
@@ -160,7 +160,7 @@ public final class EnvironmentProxy extends ProxySelector {
             if (getRequestorType() != RequestorType.PROXY || getRequestingURL() == null) {
                 return null;
             }
-            return forScheme(getRequestingURL().getProtocol())
+            return proxyForScheme(getRequestingURL().getProtocol())
                     .map(URI::getUserInfo)
                     .map(user -> user.split(":", 2))
                     .map(user -> new PasswordAuthentication(user[0], (user.length == 1 ? "" : user[1]).toCharArray()))

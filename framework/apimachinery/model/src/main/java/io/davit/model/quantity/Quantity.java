@@ -77,7 +77,7 @@ public final class Quantity implements Comparable<Quantity> {
         if (suffix == null) {
             throw new QuantityFormatException(QuantityFormatException.INVALID_SUFFIX);
         }
-        return looksCanonical(parts, suffix) ? read(parts, suffix, trimmed) : read(parts, suffix, null);
+        return looksCanonical(parts, suffix) ? fromParts(parts, suffix, trimmed) : fromParts(parts, suffix, null);
     }
 
     public static Quantity of(long amount) {
@@ -89,7 +89,7 @@ public final class Quantity implements Comparable<Quantity> {
         return new Quantity(BigDecimal.valueOf(bytes), Format.BINARY, null);
     }
 
-    private static Quantity read(QuantityParts parts, Suffix suffix, @Nullable String text) {
+    private static Quantity fromParts(QuantityParts parts, Suffix suffix, @Nullable String text) {
         if (Math.abs((long) suffix.exponent()) > MAX_SCALE) {
             throw new QuantityFormatException(QuantityFormatException.INVALID_NUMBER);
         }
@@ -100,7 +100,7 @@ public final class Quantity implements Comparable<Quantity> {
                 ? number.multiply(new BigDecimal(BigInteger.TWO.pow(suffix.exponent())))
                 : number.scaleByPowerOfTen(suffix.exponent());
         Format format = suffix.format();
-        boolean small = isSmall(parts, suffix) && fitsInLong(size) && size.scale() <= NANO_SCALE;
+        boolean small = hasInt64Precision(parts, suffix) && fitsInLong(size) && size.scale() <= NANO_SCALE;
         if (size.scale() > NANO_SCALE) {
             size = size.setScale(NANO_SCALE, RoundingMode.UP);
         }
@@ -113,7 +113,7 @@ public final class Quantity implements Comparable<Quantity> {
         return new Quantity(parts.negative() ? size.negate() : size, format, small, text);
     }
 
-    private static boolean isSmall(QuantityParts parts, Suffix suffix) {
+    private static boolean hasInt64Precision(QuantityParts parts, Suffix suffix) {
         return suffix.format() == Format.BINARY
                 ? parts.fraction().isEmpty() && binaryPrecision(parts, suffix) >= 0
                 : parts.integerPart().length() + parts.fraction().length() <= MAX_DIGITS;
@@ -126,7 +126,7 @@ public final class Quantity implements Comparable<Quantity> {
     private static boolean looksCanonical(QuantityParts parts, Suffix suffix) {
         String digits = parts.integerPart() + parts.fraction();
         if (suffix.format() == Format.BINARY) {
-            return isSmall(parts, suffix) && (Long.parseLong(digits) & 7) != 0;
+            return hasInt64Precision(parts, suffix) && (Long.parseLong(digits) & 7) != 0;
         }
         int scale = suffix.exponent() - parts.fraction().length();
         return digits.length() <= MAX_DIGITS
@@ -233,13 +233,13 @@ public final class Quantity implements Comparable<Quantity> {
     public String toString() {
         String cached = text;
         if (cached == null) {
-            cached = canonical();
+            cached = toCanonicalString();
             text = cached;
         }
         return cached;
     }
 
-    private String canonical() {
+    private String toCanonicalString() {
         if (isZero()) {
             return "0";
         }
@@ -256,7 +256,7 @@ public final class Quantity implements Comparable<Quantity> {
             digits = digits.multiply(BigInteger.TEN);
             exponent--;
         }
-        return digits + (format == Format.EXPONENT ? Suffix.exponentText(exponent) : Suffix.decimal(exponent));
+        return digits + (format == Format.EXPONENT ? Suffix.exponentSuffix(exponent) : Suffix.decimalSuffix(exponent));
     }
 
     private static String canonicalBinary(BigInteger integral) {
@@ -266,7 +266,7 @@ public final class Quantity implements Comparable<Quantity> {
             digits = digits.shiftRight(10);
             exponent += 10;
         }
-        return digits + Suffix.binary(exponent);
+        return digits + Suffix.binarySuffix(exponent);
     }
 
     private static long clamp(BigDecimal number) {

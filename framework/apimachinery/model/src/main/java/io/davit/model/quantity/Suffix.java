@@ -13,7 +13,7 @@ record Suffix(Format format, int exponent) {
     private static final String[] DECIMAL_SUFFIXES = {"n", "u", "m", "", "k", "M", "G", "T", "P", "E"};
     private static final String[] BINARY_SUFFIXES = {"", "Ki", "Mi", "Gi", "Ti", "Pi", "Ei"};
 
-    /** The greatest exponent that {@link #decimal} can write. */
+    /** The greatest exponent that {@link #decimalSuffix} can write. */
     static final int MAX_DECIMAL_EXPONENT = 18;
 
     /** Parses a suffix; returns null if it is unknown. */
@@ -27,12 +27,12 @@ record Suffix(Format format, int exponent) {
             return new Suffix(Format.BINARY, binary);
         }
         if (text.length() > 1 && (text.charAt(0) == 'e' || text.charAt(0) == 'E')) {
-            return exponent(text.substring(1));
+            return parseExponent(text.substring(1));
         }
         return null;
     }
 
-    private static @Nullable Suffix exponent(String digits) {
+    private static @Nullable Suffix parseExponent(String digits) {
         try {
             return new Suffix(Format.EXPONENT, Integer.parseInt(digits));
         } catch (NumberFormatException noExponent) {
@@ -40,15 +40,15 @@ record Suffix(Format format, int exponent) {
         }
     }
 
-    static String decimal(int exponent) {
+    static String decimalSuffix(int exponent) {
         return DECIMAL_SUFFIXES[exponent / 3 + 3];
     }
 
-    static String exponentText(int exponent) {
+    static String exponentSuffix(int exponent) {
         return exponent == 0 ? "" : "e" + exponent;
     }
 
-    static String binary(int exponent) {
+    static String binarySuffix(int exponent) {
         return BINARY_SUFFIXES[exponent / 10];
     }
 }

@@ -81,7 +81,7 @@ public final class LabelSelector {
             expression.path("values").forEach(value -> values.add(value.asString("")));
             all.add(requirement(
                     expression.path("key").asString(""),
-                    operator(expression.path("operator").asString("")),
+                    parseOperator(expression.path("operator").asString("")),
                     values));
         }
         return of(all);
@@ -124,12 +124,12 @@ public final class LabelSelector {
         FieldErrors errors = new FieldErrors();
         RequirementRules.check(key, operator, values, errors);
         if (!errors.isEmpty()) {
-            throw ApiException.badRequest(RequirementRules.join(errors.causes()));
+            throw ApiException.badRequest(RequirementRules.formatCauses(errors.causes()));
         }
         return new Requirement(key, operator, values);
     }
 
-    private static Operator operator(String name) {
+    private static Operator parseOperator(String name) {
         return switch (name) {
             case "In" -> Operator.IN;
             case "NotIn" -> Operator.NOT_IN;

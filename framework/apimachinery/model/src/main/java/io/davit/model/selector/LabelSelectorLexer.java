@@ -9,7 +9,7 @@ final class LabelSelectorLexer {
     private static final String SYMBOLS = "=!(),><";
 
     enum Kind {
-        WORD,
+        IDENTIFIER,
         IN,
         NOT_IN,
         NOT,
@@ -18,8 +18,8 @@ final class LabelSelectorLexer {
         NOT_EQUALS,
         GREATER,
         LESS,
-        OPEN,
-        CLOSE,
+        OPEN_PAREN,
+        CLOSE_PAREN,
         COMMA,
         END
     }
@@ -65,8 +65,8 @@ final class LabelSelectorLexer {
         return switch (text.charAt(position)) {
             case '=' -> scanSymbol(Kind.EQUALS, 1);
             case '!' -> scanSymbol(Kind.NOT, 1);
-            case '(' -> scanSymbol(Kind.OPEN, 1);
-            case ')' -> scanSymbol(Kind.CLOSE, 1);
+            case '(' -> scanSymbol(Kind.OPEN_PAREN, 1);
+            case ')' -> scanSymbol(Kind.CLOSE_PAREN, 1);
             case ',' -> scanSymbol(Kind.COMMA, 1);
             case '>' -> scanSymbol(Kind.GREATER, 1);
             default -> scanSymbol(Kind.LESS, 1);
@@ -89,7 +89,7 @@ final class LabelSelectorLexer {
         return switch (word) {
             case "in" -> new Token(Kind.IN, word);
             case "notin" -> new Token(Kind.NOT_IN, word);
-            default -> new Token(Kind.WORD, word);
+            default -> new Token(Kind.IDENTIFIER, word);
         };
     }
 

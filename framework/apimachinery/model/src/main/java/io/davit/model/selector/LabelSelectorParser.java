@@ -59,13 +59,13 @@ final class LabelSelectorParser {
         }
         Kind kind = peek();
         Token key = next();
-        if (kind != Kind.WORD) {
+        if (kind != Kind.IDENTIFIER) {
             throw syntaxError("found '" + key.text() + "', expected: identifier");
         }
         FieldErrors errors = new FieldErrors();
         RequirementRules.checkKey(key.text(), FieldPath.root(), errors);
         if (!errors.isEmpty()) {
-            throw syntaxError(RequirementRules.join(errors.causes()));
+            throw syntaxError(RequirementRules.formatCauses(errors.causes()));
         }
         if (not) {
             return LabelSelector.requirement(key.text(), Operator.DOES_NOT_EXIST, List.of());
@@ -88,7 +88,7 @@ final class LabelSelectorParser {
             case NOT_EQUALS -> Operator.NOT_EQUALS;
             case GREATER -> Operator.GREATER;
             case LESS -> Operator.LESS;
-            case WORD, NOT, OPEN, CLOSE, COMMA, END ->
+            case IDENTIFIER, NOT, OPEN_PAREN, CLOSE_PAREN, COMMA, END ->
                 throw syntaxError("found '" + token.text() + "', expected: in, notin, =, ==, !=, gt, lt");
         };
     }
@@ -100,7 +100,7 @@ final class LabelSelectorParser {
         }
         Kind kind = peek();
         Token token = next();
-        if (kind != Kind.WORD) {
+        if (kind != Kind.IDENTIFIER) {
             throw syntaxError("found '" + token.text() + "', expected: identifier");
         }
         return token.text();
@@ -108,14 +108,14 @@ final class LabelSelectorParser {
 
     private List<String> parseValueSet() {
         Token open = next();
-        if (open.kind() != Kind.OPEN) {
+        if (open.kind() != Kind.OPEN_PAREN) {
             throw syntaxError("found '" + open.text() + "' expected: '('");
         }
-        if (peek() == Kind.CLOSE) {
+        if (peek() == Kind.CLOSE_PAREN) {
             next();
             return List.of("");
         }
-        if (peek() != Kind.WORD && peek() != Kind.COMMA) {
+        if (peek() != Kind.IDENTIFIER && peek() != Kind.COMMA) {
             throw syntaxError("found '" + next().text() + "', expected: ',', ')' or identifier");
         }
         SortedSet<String> values = new TreeSet<>();
@@ -129,9 +129,9 @@ final class LabelSelectorParser {
         while (true) {
             Kind kind = peek();
             Token token = next();
-            if (kind == Kind.WORD) {
+            if (kind == Kind.IDENTIFIER) {
                 values.add(token.text());
-                if (peek() == Kind.CLOSE) {
+                if (peek() == Kind.CLOSE_PAREN) {
                     return;
                 }
                 if (peek() != Kind.COMMA) {
@@ -141,7 +141,7 @@ final class LabelSelectorParser {
                 if (values.isEmpty()) {
                     values.add("");
                 }
-                if (peek() == Kind.CLOSE) {
+                if (peek() == Kind.CLOSE_PAREN) {
                     values.add("");
                     return;
                 }
@@ -156,7 +156,7 @@ final class LabelSelectorParser {
     }
 
     private boolean beginsRequirement() {
-        return peek() == Kind.WORD || peek() == Kind.NOT;
+        return peek() == Kind.IDENTIFIER || peek() == Kind.NOT;
     }
 
     /**
@@ -165,7 +165,7 @@ final class LabelSelectorParser {
      */
     private Kind peek() {
         Kind kind = tokens.get(position).kind();
-        return kind == Kind.IN || kind == Kind.NOT_IN ? Kind.WORD : kind;
+        return kind == Kind.IN || kind == Kind.NOT_IN ? Kind.IDENTIFIER : kind;
     }
 
     private Token next() {

@@ -12,7 +12,7 @@ import tools.jackson.databind.node.ArrayNode;
 /** Checks one requirement of a label selector. */
 final class RequirementRules {
 
-    private static final FieldPath VALUES = FieldPath.of("values");
+    private static final FieldPath VALUES_PATH = FieldPath.of("values");
 
     private RequirementRules() {}
 
@@ -21,17 +21,19 @@ final class RequirementRules {
         switch (operator) {
             case IN, NOT_IN -> {
                 if (values.isEmpty()) {
-                    errors.invalid(VALUES, toJson(values), "for 'in', 'notin' operators, values set can't be empty");
+                    errors.invalid(
+                            VALUES_PATH, toJson(values), "for 'in', 'notin' operators, values set can't be empty");
                 }
             }
             case EQUALS, DOUBLE_EQUALS, NOT_EQUALS -> {
                 if (values.size() != 1) {
-                    errors.invalid(VALUES, toJson(values), "exact-match compatibility requires one single value");
+                    errors.invalid(VALUES_PATH, toJson(values), "exact-match compatibility requires one single value");
                 }
             }
             case EXISTS, DOES_NOT_EXIST -> {
                 if (!values.isEmpty()) {
-                    errors.invalid(VALUES, toJson(values), "values set must be empty for exists and does not exist");
+                    errors.invalid(
+                            VALUES_PATH, toJson(values), "values set must be empty for exists and does not exist");
                 }
             }
             case GREATER, LESS -> checkNumber(values, errors);
@@ -39,7 +41,7 @@ final class RequirementRules {
         for (int i = 0; i < values.size(); i++) {
             String problem = String.join("; ", Labels.value(values.get(i)));
             if (!problem.isEmpty()) {
-                errors.invalid(VALUES.index(i).key(key), values.get(i), problem);
+                errors.invalid(VALUES_PATH.index(i).key(key), values.get(i), problem);
             }
         }
     }
@@ -52,7 +54,7 @@ final class RequirementRules {
     }
 
     /** Joins the errors, in brackets if there are several. */
-    static String join(List<Cause> causes) {
+    static String formatCauses(List<Cause> causes) {
         List<String> texts = causes.stream()
                 .map(cause -> cause.field() + ": " + cause.message())
                 .distinct()
@@ -62,14 +64,14 @@ final class RequirementRules {
 
     private static void checkNumber(List<String> values, FieldErrors errors) {
         if (values.size() != 1) {
-            errors.invalid(VALUES, toJson(values), "for 'Gt', 'Lt' operators, exactly one value is required");
+            errors.invalid(VALUES_PATH, toJson(values), "for 'Gt', 'Lt' operators, exactly one value is required");
         }
         for (int i = 0; i < values.size(); i++) {
             try {
                 Long.parseLong(values.get(i));
             } catch (NumberFormatException noInteger) {
                 errors.invalid(
-                        VALUES.index(i), values.get(i), "for 'Gt', 'Lt' operators, the value must be an integer");
+                        VALUES_PATH.index(i), values.get(i), "for 'Gt', 'Lt' operators, the value must be an integer");
             }
         }
     }

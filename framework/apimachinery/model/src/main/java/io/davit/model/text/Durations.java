@@ -15,8 +15,8 @@ import java.util.regex.Pattern;
  */
 public final class Durations {
 
-    private static final long SECOND = 1_000_000_000L;
-    private static final long HOUR = 3600 * SECOND;
+    private static final long NANOS_PER_SECOND = 1_000_000_000L;
+    private static final long NANOS_PER_HOUR = 3600 * NANOS_PER_SECOND;
     private static final Map<String, Long> UNITS = Map.of(
             "ns",
             1L,
@@ -29,22 +29,22 @@ public final class Durations {
             "ms",
             1_000_000L,
             "s",
-            SECOND,
+            NANOS_PER_SECOND,
             "m",
-            60 * SECOND,
+            60 * NANOS_PER_SECOND,
             "h",
-            HOUR);
+            NANOS_PER_HOUR);
 
     /** The unit names of the lenient syntax. The last name of each unit also matches as a prefix. */
     private static final List<NamedUnit> UNIT_NAMES = List.of(
             new NamedUnit(1L, List.of("ns", "nano")),
             new NamedUnit(1_000L, List.of("us", "µs", "micro")),
             new NamedUnit(1_000_000L, List.of("ms", "milli")),
-            new NamedUnit(SECOND, List.of("s", "sec")),
-            new NamedUnit(60 * SECOND, List.of("m", "min")),
-            new NamedUnit(HOUR, List.of("h", "hr", "hour")),
-            new NamedUnit(24 * HOUR, List.of("d", "day")),
-            new NamedUnit(7 * 24 * HOUR, List.of("w", "wk", "week")));
+            new NamedUnit(NANOS_PER_SECOND, List.of("s", "sec")),
+            new NamedUnit(60 * NANOS_PER_SECOND, List.of("m", "min")),
+            new NamedUnit(NANOS_PER_HOUR, List.of("h", "hr", "hour")),
+            new NamedUnit(24 * NANOS_PER_HOUR, List.of("d", "day")),
+            new NamedUnit(7 * 24 * NANOS_PER_HOUR, List.of("w", "wk", "week")));
 
     private static final Pattern NUMBER_AND_UNIT = Pattern.compile("([0-9]++)[\\t\\n\\f\\r ]*+([A-Za-zµ]++)");
 
@@ -119,18 +119,18 @@ public final class Durations {
             return Duration.ZERO;
         }
         if (position == input.length()) {
-            throw invalid();
+            throw invalidDurationError();
         }
         long sum = 0;
         while (position < input.length()) {
             sum += parseComponent();
             // Compared as unsigned, because only a negative duration can have the magnitude 2^63.
             if (Long.compareUnsigned(sum, Long.MIN_VALUE) > 0) {
-                throw invalid();
+                throw invalidDurationError();
             }
         }
         if (sum == Long.MIN_VALUE && !negative) {
-            throw invalid();
+            throw invalidDurationError();
         }
         return Duration.ofNanos(negative ? -sum : sum);
     }
@@ -138,7 +138,7 @@ public final class Durations {
     /** Parses one number with its unit, and returns at most 2^63 nanoseconds. */
     private long parseComponent() throws UnreadableException {
         if (!isDigit() && input.charAt(position) != '.') {
-            throw invalid();
+            throw invalidDurationError();
         }
         int start = position;
         long value = parseInteger();
@@ -161,15 +161,15 @@ public final class Durations {
             digits += position - point;
         }
         if (digits == 0) {
-            throw invalid();
+            throw invalidDurationError();
         }
         long unit = parseUnit();
         if (Long.compareUnsigned(value, Long.divideUnsigned(Long.MIN_VALUE, unit)) > 0) {
-            throw invalid();
+            throw invalidDurationError();
         }
         long nanos = value * unit + (long) (fraction * (unit / scale));
         if (Long.compareUnsigned(nanos, Long.MIN_VALUE) > 0) {
-            throw invalid();
+            throw invalidDurationError();
         }
         return nanos;
     }
@@ -181,7 +181,7 @@ public final class Durations {
             boolean tooLong = Long.compareUnsigned(value, Long.MAX_VALUE / 10) > 0;
             value = value * 10 + input.charAt(position) - '0';
             if (tooLong || Long.compareUnsigned(value, Long.MIN_VALUE) > 0) {
-                throw invalid();
+                throw invalidDurationError();
             }
         }
         return value;
@@ -208,7 +208,7 @@ public final class Durations {
         return position < input.length() && input.charAt(position) >= '0' && input.charAt(position) <= '9';
     }
 
-    private UnreadableException invalid() {
+    private UnreadableException invalidDurationError() {
         return new UnreadableException("time: invalid duration " + Timestamp.quote(input));
     }
 }

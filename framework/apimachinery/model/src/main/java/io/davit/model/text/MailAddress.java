@@ -34,7 +34,7 @@ public final class MailAddress {
     }
 
     /** Parses an address or a group, and returns the number of addresses; negative if the syntax is invalid. */
-    private int consumeAddress(boolean groups) {
+    private int consumeAddress(boolean allowGroups) {
         skipBlanks();
         if (isAtEnd()) {
             return -1;
@@ -47,7 +47,7 @@ public final class MailAddress {
             return -1;
         }
         skipBlanks();
-        if (groups && consume(':')) {
+        if (allowGroups && consume(':')) {
             return consumeGroup();
         }
         return consume('<') && consumeAddrSpec() && consume('>') ? 1 : -1;
@@ -131,7 +131,7 @@ public final class MailAddress {
             if (c == '\\') {
                 i++;
             }
-            if (i >= text.length() || !(isVisible(text.charAt(i)) || isBlank(text.charAt(i)))) {
+            if (i >= text.length() || !(isVisibleCharacter(text.charAt(i)) || isBlank(text.charAt(i)))) {
                 return -1;
             }
             length++;
@@ -140,17 +140,18 @@ public final class MailAddress {
     }
 
     /**
-     * @param free whether dots are allowed at any position
+     * @param allowAnyDots whether dots are allowed at any position
      */
-    private boolean consumeAtom(boolean free) {
+    private boolean consumeAtom(boolean allowAnyDots) {
         int start = position;
         while (!isAtEnd()
-                && isVisible(text.charAt(position))
+                && isVisibleCharacter(text.charAt(position))
                 && SPECIAL_CHARACTERS.indexOf(text.charAt(position)) < 0) {
             position++;
         }
         String atom = text.substring(start, position);
-        return !atom.isEmpty() && (free || !(atom.startsWith(".") || atom.endsWith(".") || atom.contains("..")));
+        return !atom.isEmpty()
+                && (allowAnyDots || !(atom.startsWith(".") || atom.endsWith(".") || atom.contains("..")));
     }
 
     private boolean consumeDisplayNameComment() {
@@ -229,7 +230,7 @@ public final class MailAddress {
         return c == ' ' || c == '\t';
     }
 
-    private static boolean isVisible(char c) {
+    private static boolean isVisibleCharacter(char c) {
         return c > ' ' && c != 0x7f;
     }
 }

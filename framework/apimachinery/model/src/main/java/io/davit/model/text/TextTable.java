@@ -18,8 +18,9 @@ public final class TextTable {
     @Override
     public String toString() {
         StringBuilder text = new StringBuilder();
-        int[] widths =
-                IntStream.range(0, lines.getFirst().size()).map(this::width).toArray();
+        int[] widths = IntStream.range(0, lines.getFirst().size())
+                .map(this::columnWidth)
+                .toArray();
         for (List<String> line : lines) {
             StringBuilder row = new StringBuilder();
             for (int column = 0; column < line.size(); column++) {
@@ -33,7 +34,7 @@ public final class TextTable {
         return text.toString();
     }
 
-    private int width(int column) {
+    private int columnWidth(int column) {
         return lines.stream().mapToInt(line -> line.get(column).length()).max().orElse(0);
     }
 }

@@ -140,15 +140,15 @@ public record Timestamp(LocalDateTime local, int offset) {
 
         private int parseYear() throws UnreadableException {
             if (!isDigit(position) || !isDigit(position + 1) || !isDigit(position + 2) || !isDigit(position + 3)) {
-                throw cannotParse("2006", position);
+                throw cannotParseError("2006", position);
             }
             position += 4;
             return Integer.parseInt(text, 0, 4, 10);
         }
 
-        private int parseNumber(boolean two, String element) throws UnreadableException {
-            if (!isDigit(position) || (two && !isDigit(position + 1))) {
-                throw cannotParse(element, position);
+        private int parseNumber(boolean requireTwoDigits, String element) throws UnreadableException {
+            if (!isDigit(position) || (requireTwoDigits && !isDigit(position + 1))) {
+                throw cannotParseError(element, position);
             }
             int digits = isDigit(position + 1) ? 2 : 1;
             position += digits;
@@ -157,7 +157,7 @@ public record Timestamp(LocalDateTime local, int offset) {
 
         private void expect(char desired, String element) throws UnreadableException {
             if (position >= text.length() || text.charAt(position) != desired) {
-                throw cannotParse(element, position);
+                throw cannotParseError(element, position);
             }
             position++;
         }
@@ -171,7 +171,7 @@ public record Timestamp(LocalDateTime local, int offset) {
             while (isDigit(position)) {
                 position++;
             }
-            return nanos(start, position);
+            return parseNanos(start, position);
         }
 
         private int parseMicros() throws UnreadableException {
@@ -181,13 +181,13 @@ public record Timestamp(LocalDateTime local, int offset) {
                 digits &= isDigit(i);
             }
             if (!digits) {
-                throw cannotParse(".000000", position);
+                throw cannotParseError(".000000", position);
             }
             position = start + 6;
-            return nanos(start, position);
+            return parseNanos(start, position);
         }
 
-        private int nanos(int start, int end) {
+        private int parseNanos(int start, int end) {
             String digits = text.substring(start, Math.min(end, start + 9));
             return Integer.parseInt(digits + "0".repeat(9 - digits.length()));
         }
@@ -205,7 +205,7 @@ public record Timestamp(LocalDateTime local, int offset) {
                     && isDigit(start + 4)
                     && isDigit(start + 5);
             if (!shaped) {
-                throw cannotParse("Z07:00", start);
+                throw cannotParseError("Z07:00", start);
             }
             position = start + 6;
             int hours = Integer.parseInt(text, start + 1, start + 3, 10);
@@ -214,7 +214,7 @@ public record Timestamp(LocalDateTime local, int offset) {
             requireInRange(hours, 0, 24, "time zone offset hour");
             char sign = text.charAt(start);
             if (sign != '+' && sign != '-') {
-                throw cannotParse("Z07:00", start);
+                throw cannotParseError("Z07:00", start);
             }
             int seconds = (hours * 60 + minutes) * 60;
             return sign == '-' ? -seconds : seconds;
@@ -239,7 +239,7 @@ public record Timestamp(LocalDateTime local, int offset) {
             return new UnreadableException("parsing time " + quote(text) + reason);
         }
 
-        private UnreadableException cannotParse(String element, int from) {
+        private UnreadableException cannotParseError(String element, int from) {
             return new UnreadableException("parsing time " + quote(text) + " as " + quote(layout) + ": cannot parse "
                     + quote(text.substring(from)) + " as " + quote(element));
         }

@@ -93,46 +93,46 @@ final class UrlParser {
         return -1;
     }
 
-    private static String parseUserInfo(String written) throws UnreadableException {
+    private static String parseUserInfo(String raw) throws UnreadableException {
         boolean valid =
-                written.chars().allMatch(c -> UrlEscapes.isLetterOrDigit(c) || "-._:~!$&'()*+,;=%@".indexOf(c) >= 0);
+                raw.chars().allMatch(c -> UrlEscapes.isLetterOrDigit(c) || "-._:~!$&'()*+,;=%@".indexOf(c) >= 0);
         if (!valid) {
             throw new UnreadableException("net/url: invalid userinfo");
         }
-        int colon = written.indexOf(':');
-        String name = reencode(colon < 0 ? written : written.substring(0, colon));
-        return colon < 0 ? name : name + ":" + reencode(written.substring(colon + 1));
+        int colon = raw.indexOf(':');
+        String name = reencode(colon < 0 ? raw : raw.substring(0, colon));
+        return colon < 0 ? name : name + ":" + reencode(raw.substring(colon + 1));
     }
 
-    private static String reencode(String written) throws UnreadableException {
-        return UrlEscapes.escape(UrlEscapes.unescape(written, Part.USER), Part.USER);
+    private static String reencode(String raw) throws UnreadableException {
+        return UrlEscapes.escape(UrlEscapes.unescape(raw, Part.USER), Part.USER);
     }
 
-    private static String parseHost(String scheme, String written) throws UnreadableException {
-        int bracket = written.lastIndexOf('[');
+    private static String parseHost(String scheme, String raw) throws UnreadableException {
+        int bracket = raw.lastIndexOf('[');
         if (bracket > 0) {
             throw new UnreadableException("invalid IP-literal");
         }
         if (bracket == 0) {
-            return parseIpLiteral(written);
+            return parseIpLiteral(raw);
         }
-        int colon = written.indexOf(':');
+        int colon = raw.indexOf(':');
         if (colon >= 0) {
             boolean strict = scheme.equals("http") || scheme.equals("https");
-            requirePort(written.substring(strict ? colon : written.lastIndexOf(':')));
+            requirePort(raw.substring(strict ? colon : raw.lastIndexOf(':')));
         }
-        return UrlEscapes.unescape(written, Part.HOST);
+        return UrlEscapes.unescape(raw, Part.HOST);
     }
 
     /** Parses a bracketed IPv6 address with an optional zone. */
-    private static String parseIpLiteral(String written) throws UnreadableException {
-        int end = written.lastIndexOf(']');
+    private static String parseIpLiteral(String raw) throws UnreadableException {
+        int end = raw.lastIndexOf(']');
         if (end < 0) {
             throw new UnreadableException("missing ']' in host");
         }
-        String port = written.substring(end + 1);
+        String port = raw.substring(end + 1);
         requirePort(port);
-        String name = written.substring(1, end);
+        String name = raw.substring(1, end);
         int zone = name.indexOf("%25");
         String address = zone < 0
                 ? UrlEscapes.unescape(name, Part.HOST)

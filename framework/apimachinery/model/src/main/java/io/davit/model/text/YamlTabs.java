@@ -31,7 +31,7 @@ public final class YamlTabs {
             return yaml;
         }
         int[] original = yaml.codePoints().toArray();
-        int[] spaced = spacedAfterIndentation(original);
+        int[] spaced = replaceTabsAfterIndentation(original);
         Scanner scanner = new ScannerImpl(SETTINGS, new StreamReader(SETTINGS, new String(spaced, 0, spaced.length)));
         int depth = 0;
         long levels = 0;
@@ -41,7 +41,7 @@ public final class YamlTabs {
                 switch (token.getTokenId()) {
                     case FlowMappingStart, FlowSequenceStart -> levels += ++depth;
                     case FlowMappingEnd, FlowSequenceEnd -> depth = Math.max(0, depth - 1);
-                    case Scalar -> restore((ScalarToken) token, original, spaced);
+                    case Scalar -> restoreTabsInScalar((ScalarToken) token, original, spaced);
                     default -> {}
                 }
                 if (levels > MAX_FLOW_LEVELS) {
@@ -55,7 +55,7 @@ public final class YamlTabs {
     }
 
     /** The dash of a block sequence entry counts as indentation. */
-    private static int[] spacedAfterIndentation(int[] text) {
+    private static int[] replaceTabsAfterIndentation(int[] text) {
         int[] spaced = text.clone();
         boolean indentation = true;
         for (int i = 0; i < text.length; i++) {
@@ -70,7 +70,7 @@ public final class YamlTabs {
         return spaced;
     }
 
-    private static void restore(ScalarToken scalar, int[] original, int[] spaced) {
+    private static void restoreTabsInScalar(ScalarToken scalar, int[] original, int[] spaced) {
         int start = scalar.getStartMark().orElseThrow().getIndex();
         int end = scalar.getEndMark().orElseThrow().getIndex();
         if (scalar.getStyle() == ScalarStyle.LITERAL || scalar.getStyle() == ScalarStyle.FOLDED) {

@@ -16,7 +16,7 @@ class CronScheduleTest {
     /** A Thursday. */
     private static final Instant NEW_YEAR = Instant.parse("2026-01-01T00:00:00Z");
 
-    private static CronSchedule utc(String text) {
+    private static CronSchedule parseInUtc(String text) {
         return CronSchedule.parse(text, ZoneOffset.UTC);
     }
 
@@ -47,7 +47,7 @@ class CronScheduleTest {
             CRON_TZ=EST @daily          | 2026-01-01T05:00:00Z
             """)
     void computesTheNextTimeAsKubernetesDoes(String text, Instant next) {
-        assertThat(utc(text).after(NEW_YEAR)).contains(next);
+        assertThat(parseInUtc(text).after(NEW_YEAR)).contains(next);
         assertThat(CronSchedule.parseExtended(text, ZoneOffset.UTC).after(NEW_YEAR))
                 .contains(next);
     }
@@ -67,17 +67,17 @@ class CronScheduleTest {
             0 0 ? * MON#2   | 2026-01-12T00:00:00Z
             @DAILY          | 2026-01-02T00:00:00Z
             """)
-    void acceptsExtensionsOnlyOnRequest(String text, Instant next) {
+    void onlyParseExtendedAcceptsExtendedCronSyntax(String text, Instant next) {
         assertThat(CronSchedule.parseExtended(text, ZoneOffset.UTC).after(NEW_YEAR))
                 .contains(next);
-        assertThatIllegalArgumentException().isThrownBy(() -> utc(text));
+        assertThatIllegalArgumentException().isThrownBy(() -> parseInUtc(text));
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"0 0 30 2 *", ", * * * *"})
     void someValidSchedulesNeverOccur(String text) {
-        assertThat(utc(text).after(NEW_YEAR)).isEmpty();
-        assertThat(utc(text).latest(Instant.EPOCH, NEW_YEAR)).isEmpty();
+        assertThat(parseInUtc(text).after(NEW_YEAR)).isEmpty();
+        assertThat(parseInUtc(text).latest(Instant.EPOCH, NEW_YEAR)).isEmpty();
     }
 
     @Test
@@ -92,7 +92,7 @@ class CronScheduleTest {
 
     @Test
     void findsTheLatestOfManyMissedTimes() {
-        CronSchedule schedule = utc("*/5 * * * *");
+        CronSchedule schedule = parseInUtc("*/5 * * * *");
         Instant now = Instant.parse("2026-06-01T12:03:00Z");
 
         assertThat(schedule.latest(NEW_YEAR, now)).contains(Instant.parse("2026-06-01T12:00:00Z"));
@@ -103,7 +103,7 @@ class CronScheduleTest {
 
     @Test
     void intervalsDoNotDrift() {
-        CronSchedule schedule = utc("@every 1h");
+        CronSchedule schedule = parseInUtc("@every 1h");
         Instant now = Instant.parse("2026-01-01T05:20:07.5Z");
 
         assertThat(schedule.latest(NEW_YEAR, now)).contains(Instant.parse("2026-01-01T05:00:00Z"));
@@ -127,6 +127,6 @@ class CronScheduleTest {
             TZ=Mars @daily   | provided bad location Mars: unknown time zone Mars
             """)
     void rejectsWithTheMessagesOfKubernetes(String text, String message) {
-        assertThatIllegalArgumentException().isThrownBy(() -> utc(text)).withMessage(message);
+        assertThatIllegalArgumentException().isThrownBy(() -> parseInUtc(text)).withMessage(message);
     }
 }

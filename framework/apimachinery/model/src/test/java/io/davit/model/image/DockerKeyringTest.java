@@ -33,7 +33,7 @@ class DockerKeyringTest {
         "app-1-eu:5000/web, ''"
     })
     void offersCredentialsOnlyToTheirRegistry(String image, String users) {
-        add(".dockerconfigjson", """
+        addSecret(".dockerconfigjson", """
                 {"auths": {"https://index.docker.io/v1/": {"username": "hub"},
                   "registry.example": {"username": "registry"}, "registry.example/team": {"username": "team"},
                   "*.registry.example": {"username": "wildcard"}, "app-*-eu.*": {"username": "partial"}}}""");
@@ -46,8 +46,8 @@ class DockerKeyringTest {
 
     @Test
     void decodesTheLegacyFormatAfterAMalformedSecret() {
-        assertThat(add(".dockerconfigjson", "{secret")).isFalse();
-        assertThat(add(".dockercfg", "{\"docker.io\": {\"auth\": \"" + base64("jane:a:b") + "\"}}"))
+        assertThat(addSecret(".dockerconfigjson", "{secret")).isFalse();
+        assertThat(addSecret(".dockercfg", "{\"docker.io\": {\"auth\": \"" + base64("jane:a:b") + "\"}}"))
                 .isTrue();
 
         assertThat(keyring.lookup(ImageReference.of("nginx")))
@@ -57,12 +57,12 @@ class DockerKeyringTest {
 
     @Test
     void dropsThePlaceholderUserOfAnIdentityToken() {
-        add(".dockercfg", "{\"docker.io\": {\"identitytoken\": \"t\", \"auth\": \"" + base64("0000:") + "\"}}");
+        addSecret(".dockercfg", "{\"docker.io\": {\"identitytoken\": \"t\", \"auth\": \"" + base64("0000:") + "\"}}");
 
         assertThat(keyring.lookup(ImageReference.of("nginx"))).containsExactly(new Credential("", "", "t"));
     }
 
-    private boolean add(String key, String json) {
+    private boolean addSecret(String key, String json) {
         return keyring.add(each -> each.equals(key) ? base64(json) : "");
     }
 

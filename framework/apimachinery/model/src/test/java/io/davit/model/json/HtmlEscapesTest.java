@@ -18,7 +18,7 @@ class HtmlEscapesTest {
     }
 
     @Test
-    void leavesOtherBytesAlone() {
+    void returnsTheSameArrayIfNothingNeedsEscaping() {
         byte[] plain = "{\"x\":\"\u2030\u20AC\"}".getBytes(StandardCharsets.UTF_8);
         assertThat(HtmlEscapes.escapeJson(plain)).isSameAs(plain);
     }

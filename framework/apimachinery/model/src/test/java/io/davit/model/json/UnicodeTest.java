@@ -80,7 +80,7 @@ class UnicodeTest {
 
     /** Whatever stands in a string: the same comes out when it is read, written and read again. */
     @Test
-    void givesTheSameTextInEveryEncoding() {
+    void randomStringsRoundTripAfterSanitizing() {
         List<String> parts = List.of(
                 "\\ud83d", "\\udf89", "\\", "\\\\", "u", "d83d", "\u00f0\u009f", "\u008e\u0089", "\u00ff", "a", "\\n");
         Random random = new Random(7);

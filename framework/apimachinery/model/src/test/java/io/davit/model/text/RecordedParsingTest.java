@@ -24,7 +24,7 @@ import tools.jackson.databind.node.ArrayNode;
 class RecordedParsingTest {
 
     private interface Parser {
-        JsonNode of(String text) throws UnreadableException;
+        JsonNode parse(String text) throws UnreadableException;
     }
 
     @TestFactory
@@ -35,28 +35,29 @@ class RecordedParsingTest {
                     .lines()
                     .filter(line -> !line.startsWith("#"))
                     .map(line -> line.split("\t", -1))
-                    .map(parts -> DynamicTest.dynamicTest(parts[0] + " " + parts[1], () -> check(parts)))
+                    .map(parts ->
+                            DynamicTest.dynamicTest(parts[0] + " " + parts[1], () -> assertMatchesRecording(parts)))
                     .toList();
         }
     }
 
-    private static void check(String[] parts) {
+    private static void assertMatchesRecording(String[] parts) {
         String text = Json.parse(parts[1]).stringValue();
         String rest = String.join("\t", Arrays.asList(parts).subList(2, parts.length));
-        assertThat(read(parts, text)).isEqualTo(rest);
+        assertThat(actualResult(parts, text)).isEqualTo(rest);
     }
 
-    private static String read(String[] parts, String text) {
+    private static String actualResult(String[] parts, String text) {
         return switch (parts[0]) {
-            case "time SECONDS" -> resultOf(text, each -> time(Timestamp.parse(each, Form.SECONDS)));
-            case "time MICROS" -> resultOf(text, each -> time(Timestamp.parse(each, Form.MICROS)));
-            case "time DATE" -> resultOf(text, each -> time(Timestamp.parse(each, Form.DATE)));
-            case "date-time value" -> resultOf(text, each -> time(Timestamp.parseDateTime(each)));
+            case "time SECONDS" -> resultOf(text, each -> timeToJson(Timestamp.parse(each, Form.SECONDS)));
+            case "time MICROS" -> resultOf(text, each -> timeToJson(Timestamp.parse(each, Form.MICROS)));
+            case "time DATE" -> resultOf(text, each -> timeToJson(Timestamp.parse(each, Form.DATE)));
+            case "date-time value" -> resultOf(text, each -> timeToJson(Timestamp.parseDateTime(each)));
             case "duration" ->
-                resultOf(text, each -> number(Durations.parse(each).toNanos()));
+                resultOf(text, each -> numberToJson(Durations.parse(each).toNanos()));
             case "duration format" ->
-                resultOf(text, each -> number(Durations.parseFreely(each).toNanos()));
-            case "url" -> resultOf(text, each -> parts(Url.parse(each)));
+                resultOf(text, each -> numberToJson(Durations.parseFreely(each).toNanos()));
+            case "url" -> resultOf(text, each -> urlToJson(Url.parse(each)));
             case "url request" ->
                 resultOf(text, each -> {
                     Url.parseRequest(each);
@@ -64,11 +65,11 @@ class RecordedParsingTest {
                 });
             case "mail" -> (MailAddress.isOne(text) ? "=" : "!");
             case "ip" -> ip(text);
-            case "quantity" -> whole(Quantity.parse(text)).toString();
+            case "quantity" -> wholeNumberToJson(Quantity.parse(text)).toString();
             case "quantity sum" -> {
                 Quantity other = Quantity.parse(Json.parse(parts[2]).stringValue());
-                ArrayNode all = whole(Quantity.parse(text).plus(other));
-                all.addAll(whole(Quantity.parse(text).minus(other)));
+                ArrayNode all = wholeNumberToJson(Quantity.parse(text).plus(other));
+                all.addAll(wholeNumberToJson(Quantity.parse(text).minus(other)));
                 yield parts[2] + "\t" + all;
             }
             default -> throw new IllegalArgumentException(parts[0]);
@@ -77,22 +78,22 @@ class RecordedParsingTest {
 
     private static String resultOf(String text, Parser reading) {
         try {
-            return "=\t" + reading.of(text);
+            return "=\t" + reading.parse(text);
         } catch (UnreadableException e) {
             return "!\t" + Json.text(Json.parse(Json.quote(e.message())));
         }
     }
 
-    private static JsonNode time(Timestamp time) {
+    private static JsonNode timeToJson(Timestamp time) {
         return Json.object()
                 .stringNode(DateTimeFormatter.ISO_INSTANT.format(time.instant()).replaceAll("(\\.[0-9]*?)0+Z$", "$1Z"));
     }
 
-    private static JsonNode number(long value) {
+    private static JsonNode numberToJson(long value) {
         return Json.object().numberNode(value);
     }
 
-    private static JsonNode parts(Url url) {
+    private static JsonNode urlToJson(Url url) {
         return Json.array()
                 .add(url.scheme())
                 .add(url.user())
@@ -110,7 +111,7 @@ class RecordedParsingTest {
         return ip == null ? "!\t" + Json.quote(IpFault.of(text)) : "=\t" + Json.quote(ip.toString());
     }
 
-    private static ArrayNode whole(Quantity quantity) {
+    private static ArrayNode wholeNumberToJson(Quantity quantity) {
         OptionalLong number = quantity.wholeNumber();
         return Json.array().add(number.orElse(0)).add(number.isPresent());
     }

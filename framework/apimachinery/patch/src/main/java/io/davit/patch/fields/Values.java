@@ -88,7 +88,7 @@ public final class Values {
         if (a.isString() && b.isString()) {
             return a.stringValue().compareTo(b.stringValue());
         }
-        int kinds = Integer.compare(rank(a), rank(b));
+        int kinds = Integer.compare(typeRank(a), typeRank(b));
         if (kinds != 0) {
             return kinds;
         }
@@ -100,7 +100,7 @@ public final class Values {
                 : a.asString("").compareTo(b.asString(""));
     }
 
-    private static int rank(JsonNode value) {
+    private static int typeRank(JsonNode value) {
         Class<?> kind = value.isNumber()
                 ? Number.class
                 : value.isString() ? String.class : value.isBoolean() ? Boolean.class : Void.class;

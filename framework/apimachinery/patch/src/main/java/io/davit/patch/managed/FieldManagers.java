@@ -83,7 +83,7 @@ final class FieldManagers {
     }
 
     /** Changes the fields of one manager, and removes it if none remain. */
-    FieldManagers mapOne(Manager.Id id, Function<FieldSet, FieldSet> change) {
+    FieldManagers mapManager(Manager.Id id, Function<FieldSet, FieldSet> change) {
         Manager manager = all.get(id);
         if (manager == null) {
             return this;

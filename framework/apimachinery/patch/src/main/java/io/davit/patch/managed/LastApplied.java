@@ -21,7 +21,7 @@ import tools.jackson.databind.node.ObjectNode;
 final class LastApplied {
 
     private static final String ANNOTATION = "kubectl.kubernetes.io/last-applied-configuration";
-    private static final String KUBECTL = "kubectl";
+    private static final String KUBECTL_MANAGER = "kubectl";
     private static final int MAX_ANNOTATION_BYTES = 256 * 1024;
 
     private LastApplied() {}
@@ -32,7 +32,7 @@ final class LastApplied {
      */
     static FieldSet transferableFields(Typed live, Manager applier) {
         String annotation = annotation(live.object());
-        if (!applier.name().equals(KUBECTL) || annotation.isEmpty()) {
+        if (!applier.name().equals(KUBECTL_MANAGER) || annotation.isEmpty()) {
             return new FieldSet();
         }
         JsonNode configuration;
@@ -58,7 +58,7 @@ final class LastApplied {
      * long.
      */
     static void updateAnnotation(ObjectNode object, ObjectNode applied, Manager applier) {
-        if (!applier.name().equals(KUBECTL) || annotation(object).isEmpty()) {
+        if (!applier.name().equals(KUBECTL_MANAGER) || annotation(object).isEmpty()) {
             return;
         }
         ObjectNode configuration = applied.deepCopy();
@@ -66,8 +66,8 @@ final class LastApplied {
             annotations.remove(ANNOTATION);
         }
         if (object.path("metadata").path("annotations") instanceof ObjectNode annotations) {
-            annotations.put(ANNOTATION, Values.text(sorted(configuration)) + "\n");
-            if (size(annotations) > MAX_ANNOTATION_BYTES) {
+            annotations.put(ANNOTATION, Values.text(withSortedKeys(configuration)) + "\n");
+            if (sizeInBytes(annotations) > MAX_ANNOTATION_BYTES) {
                 annotations.remove(ANNOTATION);
             }
         }
@@ -77,7 +77,7 @@ final class LastApplied {
         return object.path("metadata").path("annotations").path(ANNOTATION).asString("");
     }
 
-    private static int size(ObjectNode annotations) {
+    private static int sizeInBytes(ObjectNode annotations) {
         int size = 0;
         for (var annotation : annotations.properties()) {
             size += annotation.getKey().getBytes(StandardCharsets.UTF_8).length;
@@ -86,17 +86,17 @@ final class LastApplied {
         return size;
     }
 
-    private static JsonNode sorted(JsonNode value) {
+    private static JsonNode withSortedKeys(JsonNode value) {
         if (value instanceof ObjectNode map) {
             TreeMap<String, JsonNode> members = new TreeMap<>();
-            map.properties().forEach(member -> members.put(member.getKey(), sorted(member.getValue())));
+            map.properties().forEach(member -> members.put(member.getKey(), withSortedKeys(member.getValue())));
             ObjectNode result = Json.object();
             members.forEach(result::set);
             return result;
         }
         if (value instanceof ArrayNode list) {
             ArrayNode result = Json.array();
-            list.forEach(item -> result.add(sorted(item)));
+            list.forEach(item -> result.add(withSortedKeys(item)));
             return result;
         }
         return value;

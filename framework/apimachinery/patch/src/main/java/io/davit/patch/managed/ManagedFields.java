@@ -65,17 +65,22 @@ public final class ManagedFields {
      *
      * @param before the old object in the request's version, or the kind's empty object for a create
      * @param after the requested object with defaults, which is modified in place
-     * @param now the current timestamp
+     * @param timestamp the current timestamp
      */
-    public static void update(ObjectNode before, ObjectNode after, Versions versions, Manager writer, String now) {
+    public static void update(
+            ObjectNode before, ObjectNode after, Versions versions, Manager writer, String timestamp) {
         boolean isNew = before.path("metadata").path("uid").asString("").isEmpty();
-        FieldManagers existing = writer.subresource().isEmpty() ? requestedManagers(before, after) : read(before);
+        FieldManagers existing =
+                writer.subresource().isEmpty() ? requestedManagers(before, after) : readManagers(before);
         metadata(after).remove(FIELD);
         if (existing.isEmpty() && !isNew) {
             return;
         }
         try {
-            write(after, UpdateEntryLimit.cap(managersAfterUpdate(before, after, versions, writer, now, existing)));
+            writeManagers(
+                    after,
+                    UpdateEntryLimit.capUpdateEntries(
+                            managersAfterUpdate(before, after, versions, writer, timestamp, existing)));
         } catch (ApiException e) {
             // entries in an unreadable version would block every write, so an update resets them
             metadata(after).remove(FIELD);
@@ -87,9 +92,9 @@ public final class ManagedFields {
             ObjectNode after,
             Versions versions,
             Manager writer,
-            String now,
+            String timestamp,
             FieldManagers existing) {
-        Type type = type(versions, writer.apiVersion());
+        Type type = typeForVersion(versions, writer.apiVersion());
         OwnershipUpdater.UpdateResult updated = new OwnershipUpdater(versions)
                 .update(
                         new Typed(before, type, writer.apiVersion()),
@@ -101,7 +106,7 @@ public final class ManagedFields {
         }
         Manager previous = updated.otherManagers().get(writer.id());
         FieldSet all = previous == null ? written : written.union(previous.fields());
-        return updated.otherManagers().with(writer.withFields(all).withTime(now));
+        return updated.otherManagers().with(writer.withFields(all).withTime(timestamp));
     }
 
     /**
@@ -109,7 +114,7 @@ public final class ManagedFields {
      *
      * @param live the old object in the request's version, or the kind's empty object for a create
      * @param empty the kind's empty object
-     * @param now the current timestamp
+     * @param timestamp the current timestamp
      * @throws ApiException a conflict with one cause per field that others own, unless forced; a bad request if the
      *     object does not match its schema
      */
@@ -120,33 +125,34 @@ public final class ManagedFields {
             Versions versions,
             Manager applier,
             boolean force,
-            String now) {
-        Type type = type(versions, applier.apiVersion());
+            String timestamp) {
+        Type type = typeForVersion(versions, applier.apiVersion());
         FieldManagers current = FieldManagers.parse(live.path("metadata").path(FIELD));
         if (current == null) {
             throw ApiException.badRequest("failed to decode managed fields");
         }
         if (current.isEmpty()) {
             Manager before = Manager.updater(BEFORE_FIRST_APPLY, applier.apiVersion(), applier.subresource());
-            current = managersAfterUpdate(empty, live, versions, before, now, current);
+            current = managersAfterUpdate(empty, live, versions, before, timestamp, current);
         }
-        checkApplied(applied, type, applier.apiVersion());
+        validateAppliedObject(applied, type, applier.apiVersion());
         Typed from = new Typed(live, type, applier.apiVersion());
-        OwnershipUpdater.ApplyResult outcome =
-                applyResult(from, new Typed(applied, type, applier.apiVersion()), versions, current, applier, force);
+        OwnershipUpdater.ApplyResult outcome = computeApplyResult(
+                from, new Typed(applied, type, applier.apiVersion()), versions, current, applier, force);
         Typed merged = outcome.object();
         ObjectNode result = (merged == null ? live : merged.object()).deepCopy();
-        FieldManagers managers = outcome.managers().mapOne(applier.id(), fields -> fields.difference(UNOWNED_FIELDS));
+        FieldManagers managers =
+                outcome.managers().mapManager(applier.id(), fields -> fields.difference(UNOWNED_FIELDS));
         Manager existing = managers.get(applier.id());
         if (merged != null && existing != null) {
-            managers = managers.with(existing.withTime(now));
+            managers = managers.with(existing.withTime(timestamp));
         }
-        write(result, managers);
+        writeManagers(result, managers);
         LastApplied.updateAnnotation(result, applied, applier);
         return result;
     }
 
-    private static void checkApplied(ObjectNode applied, Type type, String apiVersion) {
+    private static void validateAppliedObject(ObjectNode applied, Type type, String apiVersion) {
         JsonNode sent = applied.path("metadata").path(FIELD);
         if (!sent.isMissingNode() && !sent.isNull()) {
             throw ApiException.badRequest("metadata.managedFields must be nil");
@@ -171,7 +177,7 @@ public final class ManagedFields {
                 + object.path("kind").asString("");
     }
 
-    private static OwnershipUpdater.ApplyResult applyResult(
+    private static OwnershipUpdater.ApplyResult computeApplyResult(
             Typed live, Typed applied, Versions versions, FieldManagers existing, Manager applier, boolean force) {
         OwnershipUpdater ownership = new OwnershipUpdater(versions);
         try {
@@ -189,7 +195,7 @@ public final class ManagedFields {
         }
     }
 
-    private static Type type(Versions versions, String apiVersion) {
+    private static Type typeForVersion(Versions versions, String apiVersion) {
         Type type = versions.type(apiVersion);
         if (type == null) {
             throw new IllegalStateException("no type for the version of the request, " + apiVersion);
@@ -225,16 +231,16 @@ public final class ManagedFields {
             return FieldManagers.NONE;
         }
         FieldManagers managers = FieldManagers.parse(sent);
-        return managers == null || managers.isEmpty() ? read(before) : managers;
+        return managers == null || managers.isEmpty() ? readManagers(before) : managers;
     }
 
-    private static FieldManagers read(ObjectNode object) {
+    private static FieldManagers readManagers(ObjectNode object) {
         @Nullable
         FieldManagers managers = FieldManagers.parse(object.path("metadata").path(FIELD));
         return managers == null ? FieldManagers.NONE : managers;
     }
 
-    private static void write(ObjectNode object, FieldManagers managers) {
+    private static void writeManagers(ObjectNode object, FieldManagers managers) {
         if (managers.isEmpty()) {
             metadata(object).remove(FIELD);
         } else {

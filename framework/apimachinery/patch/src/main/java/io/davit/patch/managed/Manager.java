@@ -60,40 +60,40 @@ public record Manager(
         FieldSet fields = fieldsV1.isMissingNode() || fieldsV1.isNull()
                 ? new FieldSet()
                 : fieldsV1.isObject() ? FieldSet.parse(fieldsV1) : null;
-        String operation = text(entry, "operation");
+        String operation = stringField(entry, "operation");
         boolean isValidOperation = operation.equals(APPLY) || operation.equals(UPDATE);
         if (fields == null
                 || !isValidOperation
-                || text(entry, "apiVersion").isEmpty()
-                || !text(entry, "fieldsType").equals("FieldsV1")) {
+                || stringField(entry, "apiVersion").isEmpty()
+                || !stringField(entry, "fieldsType").equals("FieldsV1")) {
             return null;
         }
         return new Manager(
-                text(entry, "manager"),
+                stringField(entry, "manager"),
                 operation,
-                text(entry, "apiVersion"),
-                text(entry, "subresource"),
-                text(entry, "time"),
+                stringField(entry, "apiVersion"),
+                stringField(entry, "subresource"),
+                stringField(entry, "time"),
                 fields);
     }
 
-    private static String text(JsonNode entry, String field) {
+    private static String stringField(JsonNode entry, String field) {
         return entry.path(field).asString("");
     }
 
     ObjectNode toJson() {
         ObjectNode json = Json.object();
-        put(json, "manager", name);
-        put(json, "operation", operation);
-        put(json, "apiVersion", apiVersion);
-        put(json, "time", time);
+        putIfNotEmpty(json, "manager", name);
+        putIfNotEmpty(json, "operation", operation);
+        putIfNotEmpty(json, "apiVersion", apiVersion);
+        putIfNotEmpty(json, "time", time);
         json.put("fieldsType", "FieldsV1");
         json.set("fieldsV1", fields.fieldsV1());
-        put(json, "subresource", subresource);
+        putIfNotEmpty(json, "subresource", subresource);
         return json;
     }
 
-    private static void put(ObjectNode json, String field, String value) {
+    private static void putIfNotEmpty(ObjectNode json, String field, String value) {
         if (!value.isEmpty()) {
             json.put(field, value);
         }
@@ -111,8 +111,8 @@ public record Manager(
         return new Manager(name, operation, apiVersion, subresource, time, others);
     }
 
-    Manager withTime(String now) {
-        return new Manager(name, operation, apiVersion, subresource, now, fields);
+    Manager withTime(String timestamp) {
+        return new Manager(name, operation, apiVersion, subresource, timestamp, fields);
     }
 
     /** Describes the manager for a conflict message. */

@@ -50,7 +50,7 @@ final class OwnershipUpdater {
         FieldManagers managers = reconcileWithSchema(live, existing);
         Comparison changes = live.compare(next).ignoring(versions.reset(next.apiVersion()));
         FieldManagers otherManagers = managers.map(manager -> {
-            Comparison theirs = comparison(live, next, changes, manager.apiVersion());
+            Comparison theirs = changesInVersion(live, next, changes, manager.apiVersion());
             return theirs == null
                     ? null
                     : manager.fields().difference(theirs.written()).difference(theirs.removed());
@@ -73,7 +73,7 @@ final class OwnershipUpdater {
         managers = managers.with(now);
         Typed merged = live.merge(applied);
         if (before != null && !before.fields().isEmpty()) {
-            merged = pruneAbandoned(merged, before, managers);
+            merged = pruneAbandonedFields(merged, before, managers);
         }
         managers = transferOwnership(live, merged, managers, applier.id(), force);
         return new ApplyResult(merged.sameAs(live) ? null : merged, managers);
@@ -87,7 +87,8 @@ final class OwnershipUpdater {
         Map<String, @Nullable Comparison> byVersion = new HashMap<>();
         TreeMap<Manager.Id, Manager> conflicts = new TreeMap<>();
         for (Manager manager : managers.all()) {
-            byVersion.computeIfAbsent(manager.apiVersion(), version -> comparison(live, merged, changes, version));
+            byVersion.computeIfAbsent(
+                    manager.apiVersion(), version -> changesInVersion(live, merged, changes, version));
             Comparison theirs = byVersion.get(manager.apiVersion());
             FieldSet both = theirs == null || manager.id().equals(applier)
                     ? new FieldSet()
@@ -109,7 +110,7 @@ final class OwnershipUpdater {
     }
 
     /** Returns the changes in a manager's API version, or null if that version no longer exists. */
-    private @Nullable Comparison comparison(Typed live, Typed next, Comparison changes, String version) {
+    private @Nullable Comparison changesInVersion(Typed live, Typed next, Comparison changes, String version) {
         if (version.equals(next.apiVersion())) {
             return changes;
         }
@@ -122,7 +123,7 @@ final class OwnershipUpdater {
      * Prunes the fields that the applier owned before and that no manager owns now. Fields that it never owned are
      * kept, even inside maps and lists that it did own.
      */
-    private Typed pruneAbandoned(Typed merged, Manager before, FieldManagers managers) {
+    private Typed pruneAbandonedFields(Typed merged, Manager before, FieldManagers managers) {
         Typed all = toVersion(merged, before.apiVersion());
         if (all == null) {
             return merged;

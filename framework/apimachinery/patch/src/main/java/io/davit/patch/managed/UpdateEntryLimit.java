@@ -17,7 +17,7 @@ final class UpdateEntryLimit {
 
     private UpdateEntryLimit() {}
 
-    static FieldManagers cap(FieldManagers managers) {
+    static FieldManagers capUpdateEntries(FieldManagers managers) {
         if (managers.all().size() <= MAX_UPDATERS) {
             return managers;
         }

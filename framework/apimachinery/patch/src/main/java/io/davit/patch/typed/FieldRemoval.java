@@ -16,7 +16,7 @@ final class FieldRemoval {
 
     private FieldRemoval() {}
 
-    static ObjectNode of(ObjectNode object, FieldSet fields, Type type) {
+    static ObjectNode removeFields(ObjectNode object, FieldSet fields, Type type) {
         return removeFromMap(object, fields, type);
     }
 

@@ -25,7 +25,7 @@ final class Merge {
 
     private Merge() {}
 
-    static ObjectNode of(ObjectNode live, ObjectNode applied, Type type) {
+    static ObjectNode merge(ObjectNode live, ObjectNode applied, Type type) {
         return mergeMaps(live, applied, type);
     }
 
@@ -68,15 +68,15 @@ final class Merge {
     }
 
     private static ArrayNode mergeLists(ArrayNode live, ArrayNode applied, Type type) {
-        List<PathElement> liveElements = elements(live, type);
-        List<PathElement> existing = elements(applied, type);
-        Map<PathElement, JsonNode> liveByElement = byElement(live, liveElements);
+        List<PathElement> liveElements = pathElements(live, type);
+        List<PathElement> existing = pathElements(applied, type);
+        Map<PathElement, JsonNode> liveByElement = indexByPathElement(live, liveElements);
         Set<PathElement> desired = new HashSet<>(existing);
         ArrayNode merged = Json.array();
         int at = 0;
         for (int i = 0; i < existing.size(); i++) {
             PathElement element = existing.get(i);
-            PathElement awaited = nextShared(existing, i, liveByElement);
+            PathElement awaited = nextSharedElement(existing, i, liveByElement);
             while (at < liveElements.size() && !liveElements.get(at).equals(awaited)) {
                 boolean shared = desired.contains(liveElements.get(at));
                 if (!shared) {
@@ -105,7 +105,7 @@ final class Merge {
      * Returns the first applied element from {@code from} that is also in the live list. Live elements are copied until
      * it is reached.
      */
-    private static @Nullable PathElement nextShared(
+    private static @Nullable PathElement nextSharedElement(
             List<PathElement> applied, int from, Map<PathElement, JsonNode> liveByElement) {
         for (PathElement element : applied.subList(from, applied.size())) {
             if (liveByElement.containsKey(element)) {
@@ -116,7 +116,7 @@ final class Merge {
     }
 
     /** Indexes a list by path element. Duplicate elements are never merged. */
-    private static Map<PathElement, JsonNode> byElement(ArrayNode list, List<PathElement> elements) {
+    private static Map<PathElement, JsonNode> indexByPathElement(ArrayNode list, List<PathElement> elements) {
         Map<PathElement, JsonNode> liveByElement = new HashMap<>();
         for (int i = 0; i < elements.size(); i++) {
             liveByElement.merge(elements.get(i), list.get(i), (one, other) -> NullNode.getInstance());
@@ -124,7 +124,7 @@ final class Merge {
         return liveByElement;
     }
 
-    private static List<PathElement> elements(ArrayNode list, Type type) {
+    private static List<PathElement> pathElements(ArrayNode list, Type type) {
         List<PathElement> elements = new ArrayList<>();
         for (int i = 0; i < list.size(); i++) {
             elements.add(Objects.requireNonNullElse(type.pathElement(list.get(i)), PathElement.index(i)));

@@ -22,13 +22,13 @@ public final class Type {
 
     private final Schema schema;
     private final boolean preservesUnknownFields;
-    private final boolean resource;
+    private final boolean isResource;
     private final @Nullable Schema metadata;
 
-    private Type(Schema schema, boolean preservesUnknownFields, boolean resource, @Nullable Schema metadata) {
+    private Type(Schema schema, boolean preservesUnknownFields, boolean isResource, @Nullable Schema metadata) {
         this.schema = schema;
         this.preservesUnknownFields = preservesUnknownFields || schema.preservesUnknownFields();
-        this.resource = resource;
+        this.isResource = isResource;
         this.metadata = metadata;
     }
 
@@ -82,7 +82,7 @@ public final class Type {
 
     /** Returns whether the name is a declared field rather than a map key. */
     boolean declares(String name) {
-        return schema.property(name) != null || (resource && isMetaField(name));
+        return schema.property(name) != null || (isResource && isMetaField(name));
     }
 
     private static boolean isMetaField(String name) {
@@ -92,7 +92,7 @@ public final class Type {
     /** Returns the type of a field, or null if the field is not allowed. */
     @Nullable
     Type field(String name) {
-        if (resource && isMetaField(name)) {
+        if (isResource && isMetaField(name)) {
             return name.equals("metadata") && metadata != null ? builtIn(metadata) : STRING;
         }
         Schema property = schema.property(name);

@@ -22,12 +22,12 @@ public record Typed(ObjectNode object, Type type, String apiVersion) {
 
     /** Returns this object merged with an applied configuration. */
     public Typed merge(Typed applied) {
-        return with(Merge.of(object, applied.object, type));
+        return with(Merge.merge(object, applied.object, type));
     }
 
     /** Returns this object without these fields and elements. */
     public Typed without(FieldSet fields) {
-        return with(FieldRemoval.of(object, fields, type));
+        return with(FieldRemoval.removeFields(object, fields, type));
     }
 
     /** Returns the set extended by all ancestors of its members that are declared fields. */

@@ -17,12 +17,12 @@ class FieldSetTest {
         String text = "{'f:metadata':{'f:labels':{'.':{},'f:a':{}}},'f:spec':{'f:ports':{'.':{},"
                 + "'k:{\"port\":80,\"protocol\":\"TCP\"}':{'.':{},'f:port':{}}},'f:set':{'v:\"x\"':{},'v:1':{}},'i:3':{}}}";
 
-        assertThat(set(text).fieldsV1()).isEqualTo(json(text));
+        assertThat(parseFieldSet(text).fieldsV1()).isEqualTo(json(text));
     }
 
     @Test
     void formatsPathsForMessages() {
-        FieldSet set = set(
+        FieldSet set = parseFieldSet(
                 "{'f:spec':{'f:b':{},'f:a':{'f:c':{}},'f:list':{'k:{\"port\":80,\"name\":\"x\"}':{'.':{},'f:y':{}}},"
                         + "'f:set':{'v:\"é<\"':{},'v:2':{},'v:10':{}}}}");
 
@@ -47,7 +47,7 @@ class FieldSetTest {
 
     @Test
     void dropsUnknownPathElementsAndRejectsMalformedOnes() {
-        assertThat(set("{'x:new':{},'f:a':{}}").paths()).containsExactly(".a");
+        assertThat(parseFieldSet("{'x:new':{},'f:a':{}}").paths()).containsExactly(".a");
         assertThat(FieldSet.parse(json("{'data':{}}"))).isNull();
         assertThat(FieldSet.parse(json("{'f:a':[]}"))).isNull();
         assertThat(FieldSet.parse(json("{'k:1':{}}"))).isNull();
@@ -56,19 +56,21 @@ class FieldSetTest {
 
     @Test
     void aMemberIsDistinctFromItsChildren() {
-        FieldSet both = set("{'f:a':{'.':{},'f:b':{}}}");
+        FieldSet both = parseFieldSet("{'f:a':{'.':{},'f:b':{}}}");
 
-        assertThat(both.difference(set("{'f:a':{}}")).paths()).containsExactly(".a.b");
-        assertThat(both.recursiveDifference(set("{'f:a':{}}")).isEmpty()).isTrue();
-        assertThat(both.intersection(set("{'f:a':{'f:b':{}}}")).paths()).containsExactly(".a.b");
+        assertThat(both.difference(parseFieldSet("{'f:a':{}}")).paths()).containsExactly(".a.b");
+        assertThat(both.recursiveDifference(parseFieldSet("{'f:a':{}}")).isEmpty())
+                .isTrue();
+        assertThat(both.intersection(parseFieldSet("{'f:a':{'f:b':{}}}")).paths())
+                .containsExactly(".a.b");
     }
 
     @RepeatedTest(200)
     void satisfiesSetAlgebraLaws(RepetitionInfo info) {
         Random random = new Random(info.getCurrentRepetition());
-        FieldSet a = random(random, 3);
-        FieldSet b = random(random, 3);
-        FieldSet c = random(random, 3);
+        FieldSet a = randomFieldSet(random, 3);
+        FieldSet b = randomFieldSet(random, 3);
+        FieldSet c = randomFieldSet(random, 3);
 
         assertThat(a.union(b)).isEqualTo(b.union(a));
         assertThat(a.union(b).union(c)).isEqualTo(a.union(b.union(c)));
@@ -80,7 +82,7 @@ class FieldSetTest {
         assertThat(FieldSet.parse(a.fieldsV1())).isEqualTo(a);
     }
 
-    private static FieldSet random(Random random, int depth) {
+    private static FieldSet randomFieldSet(Random random, int depth) {
         FieldSet set = new FieldSet();
         for (String name : new String[] {"a", "b", "c"}) {
             PathElement element = PathElement.field(name);
@@ -88,14 +90,14 @@ class FieldSetTest {
                 set.add(element);
             }
             if (depth > 0 && random.nextBoolean()) {
-                set.fill(element).addAll(random(random, depth - 1));
+                set.fill(element).addAll(randomFieldSet(random, depth - 1));
                 set.dropEmpty(element);
             }
         }
         return set;
     }
 
-    private static FieldSet set(String text) {
+    private static FieldSet parseFieldSet(String text) {
         return Objects.requireNonNull(FieldSet.parse(json(text)), text);
     }
 

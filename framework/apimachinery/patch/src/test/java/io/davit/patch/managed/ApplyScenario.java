@@ -75,13 +75,13 @@ final class ApplyScenario {
     ApplyScenario apply(String manager, String version, String spec, boolean force) {
         clockSeconds++;
         object = ManagedFields.apply(
-                inVersion(version),
+                objectInVersion(version),
                 fullObject(version, spec),
-                empty(version),
+                emptyObject(version),
                 versions(),
                 applier(manager, version),
                 force,
-                now());
+                timestamp());
         object.withObject("/metadata").put("uid", "u");
         return this;
     }
@@ -100,10 +100,10 @@ final class ApplyScenario {
 
     ApplyScenario update(String manager, String version, String spec) {
         clockSeconds++;
-        ObjectNode before = inVersion(version);
+        ObjectNode before = objectInVersion(version);
         ObjectNode after = before.deepCopy();
         after.set("spec", json(spec));
-        ManagedFields.update(before, after, versions(), Manager.updater(manager, version, ""), now());
+        ManagedFields.update(before, after, versions(), Manager.updater(manager, version, ""), timestamp());
         object = after;
         object.withObject("/metadata").put("uid", "u");
         return this;
@@ -112,10 +112,10 @@ final class ApplyScenario {
     /** The managers become what the client says. */
     ApplyScenario setsManagedFields(String manager, String managedFields) {
         clockSeconds++;
-        ObjectNode before = inVersion(defaultVersion);
+        ObjectNode before = objectInVersion(defaultVersion);
         ObjectNode after = before.deepCopy();
         after.withObject("/metadata").set("managedFields", json(managedFields));
-        ManagedFields.update(before, after, versions(), Manager.updater(manager, defaultVersion, ""), now());
+        ManagedFields.update(before, after, versions(), Manager.updater(manager, defaultVersion, ""), timestamp());
         object = after;
         return this;
     }
@@ -151,16 +151,16 @@ final class ApplyScenario {
         return Manager.applier(name, version, "");
     }
 
-    private ObjectNode inVersion(String version) {
-        return object.isEmpty() ? empty(version) : object.deepCopy().put("apiVersion", version);
+    private ObjectNode objectInVersion(String version) {
+        return object.isEmpty() ? emptyObject(version) : object.deepCopy().put("apiVersion", version);
     }
 
-    private static ObjectNode empty(String version) {
+    private static ObjectNode emptyObject(String version) {
         return Json.object().put("apiVersion", version).put("kind", "Thing");
     }
 
     private static ObjectNode fullObject(String version, String spec) {
-        ObjectNode whole = empty(version);
+        ObjectNode whole = emptyObject(version);
         whole.putObject("metadata").put("name", "thing");
         whole.set("spec", json(spec));
         return whole;
@@ -185,7 +185,7 @@ final class ApplyScenario {
         };
     }
 
-    private String now() {
+    private String timestamp() {
         return "2026-01-01T00:00:%02dZ".formatted(clockSeconds % 60);
     }
 

@@ -21,11 +21,11 @@ class ApplyScenariosTest {
             + "'free':{'type':'object','x-kubernetes-preserve-unknown-fields':true},"
             + "'any':{'x-kubernetes-preserve-unknown-fields':true}}}";
 
-    private final ApplyScenario story = ApplyScenario.of(SCHEMA);
+    private final ApplyScenario scenario = ApplyScenario.of(SCHEMA);
 
     @Test
     void theApplierOwnsTheAppliedFields() {
-        story.applies("one", "{'a':'1','map':{'x':'1'},'set':['p'],'ports':[{'port':80}]}")
+        scenario.applies("one", "{'a':'1','map':{'x':'1'},'set':['p'],'ports':[{'port':80}]}")
                 .assertSpec("{'a':'1','map':{'x':'1'},'set':['p'],'ports':[{'port':80}]}")
                 .assertOwners(
                         "one Apply: a map.x ports[port=80,protocol=\"TCP\"] ports[port=80,protocol=\"TCP\"].port set[=\"p\"]");
@@ -33,21 +33,21 @@ class ApplyScenariosTest {
 
     @Test
     void equalValuesAreSharedAndOtherValuesConflict() {
-        story.applies("one", "{'a':'1','b':'1'}")
+        scenario.applies("one", "{'a':'1','b':'1'}")
                 .applies("two", "{'a':'1'}")
                 .assertOwners("one Apply: a b", "two Apply: a");
 
-        assertThat(story.applyError("two", "{'a':'2'}"))
+        assertThat(scenario.applyError("two", "{'a':'2'}"))
                 .isEqualTo("Apply failed with 1 conflict: conflict with \"one\": .spec.a");
-        assertThat(story.applyError("three", "{'a':'2','b':'2'}"))
+        assertThat(scenario.applyError("three", "{'a':'2','b':'2'}"))
                 .isEqualTo("Apply failed with 3 conflicts: conflicts with \"one\":\n- .spec.a\n- .spec.b\n"
                         + "conflicts with \"two\":\n- .spec.a");
-        story.assertSpec("{'a':'1','b':'1'}").assertOwners("one Apply: a b", "two Apply: a");
+        scenario.assertSpec("{'a':'1','b':'1'}").assertOwners("one Apply: a b", "two Apply: a");
     }
 
     @Test
     void forceTransfersOwnership() {
-        story.applies("one", "{'a':'1','b':'1'}")
+        scenario.applies("one", "{'a':'1','b':'1'}")
                 .forceApplies("two", "{'a':'2'}")
                 .assertSpec("{'a':'2','b':'1'}")
                 .assertOwners("one Apply: b", "two Apply: a")
@@ -57,19 +57,19 @@ class ApplyScenariosTest {
 
     @Test
     void prunesOmittedFieldsUnlessAnotherManagerOwnsThem() {
-        story.applies("one", "{'a':'1','b':'1','map':{'x':'1','y':'1'},'set':['p','q']}")
+        scenario.applies("one", "{'a':'1','b':'1','map':{'x':'1','y':'1'},'set':['p','q']}")
                 .applies("two", "{'b':'1','map':{'y':'1'},'set':['q','r']}")
                 .applies("one", "{}")
                 .assertSpec("{'b':'1','map':{'y':'1'},'set':['q','r']}")
                 .assertOwners("one Apply: .spec", "two Apply: b map.y set[=\"q\"] set[=\"r\"]")
                 .applies("two", "{}")
                 .assertOwners("one Apply: .spec", "two Apply: .spec");
-        assertThat(story.object().path("spec").isEmpty()).isTrue();
+        assertThat(scenario.object().path("spec").isEmpty()).isTrue();
     }
 
     @Test
     void keepsMapKeysAddedByAnUpdater() {
-        story.applies("one", "{'map':{'x':'1'},'ports':[{'port':80}]}")
+        scenario.applies("one", "{'map':{'x':'1'},'ports':[{'port':80}]}")
                 .updates("up", "{'map':{'x':'1','y':'2'},'ports':[{'port':80,'name':'n'},{'port':81}]}")
                 .assertOwners(
                         "one Apply: map.x ports[port=80,protocol=\"TCP\"] ports[port=80,protocol=\"TCP\"].port",
@@ -82,24 +82,24 @@ class ApplyScenariosTest {
 
     @Test
     void anUpdateTakesOwnershipOfChangedFields() {
-        story.applies("one", "{'a':'1','b':'1','set':['p','q']}")
+        scenario.applies("one", "{'a':'1','b':'1','set':['p','q']}")
                 .updates("up", "{'a':'2','b':'1','set':['p']}")
                 .assertOwners("one Apply: b set[=\"p\"]", "up Update: a");
-        assertThat(story.applyError("one", "{'a':'1'}"))
+        assertThat(scenario.applyError("one", "{'a':'1'}"))
                 .isEqualTo("Apply failed with 1 conflict: conflict with \"up\" using v1: .spec.a");
     }
 
     @Test
     void atomicValuesAreOwnedAsAUnit() {
-        story.applies("one", "{'whole':{'x':'1'},'list':['p']}").assertOwners("one Apply: list whole");
-        assertThat(story.applyError("two", "{'whole':{'y':'1'},'list':['p','q']}"))
+        scenario.applies("one", "{'whole':{'x':'1'},'list':['p']}").assertOwners("one Apply: list whole");
+        assertThat(scenario.applyError("two", "{'whole':{'y':'1'},'list':['p','q']}"))
                 .contains("- .spec.list\n- .spec.whole");
-        story.forceApplies("two", "{'whole':{'y':'1'},'list':['q']}").assertSpec("{'whole':{'y':'1'},'list':['q']}");
+        scenario.forceApplies("two", "{'whole':{'y':'1'},'list':['q']}").assertSpec("{'whole':{'y':'1'},'list':['q']}");
     }
 
     @Test
     void keyedListItemsAreOwnedByTheirApplier() {
-        story.applies("one", "{'ports':[{'port':80,'name':'web'},{'port':53,'protocol':'UDP'}]}")
+        scenario.applies("one", "{'ports':[{'port':80,'name':'web'},{'port':53,'protocol':'UDP'}]}")
                 .applies("two", "{'ports':[{'port':443},{'port':80}]}")
                 .assertSpec("{'ports':[{'port':443},{'port':80,'name':'web'},{'port':53,'protocol':'UDP'}]}")
                 .applies("one", "{'ports':[]}")
@@ -108,17 +108,17 @@ class ApplyScenariosTest {
 
     @Test
     void sharedItemsFollowTheAppliedOrder() {
-        story.applies("one", "{'set':['a','b','c','d']}")
+        scenario.applies("one", "{'set':['a','b','c','d']}")
                 .applies("two", "{'set':['d','x','b','y']}")
                 .assertSpec("{'set':['a','c','d','x','b','y']}");
     }
 
     @Test
     void rejectsDuplicateItemsInAnApplyButNotInTheLiveObject() {
-        assertThat(story.applyError("one", "{'set':['a','a']}"))
+        assertThat(scenario.applyError("one", "{'set':['a','a']}"))
                 .endsWith(".spec.set: duplicate entries for key [=\"a\"]");
 
-        story.updates("up", "{'set':['a','a','b'],'ports':[{'port':80},{'port':80,'name':'n'}]}")
+        scenario.updates("up", "{'set':['a','a','b'],'ports':[{'port':80},{'port':80,'name':'n'}]}")
                 .assertOwners("up Update: .spec ports set ports[port=80,protocol=\"TCP\"] set[=\"a\"] set[=\"b\"]")
                 .applies("one", "{'set':['b','c']}")
                 .assertSpec("{'set':['a','a','b','c'],'ports':[{'port':80},{'port':80,'name':'n'}]}")
@@ -128,24 +128,24 @@ class ApplyScenariosTest {
 
     @Test
     void unknownFieldsAndWrongTypesAreRejectedAsAWhole() {
-        assertThat(story.applyError("one", "{'unknown':'x'}"))
+        assertThat(scenario.applyError("one", "{'unknown':'x'}"))
                 .isEqualTo("failed to create typed patch object (/thing; /v1, Kind=Thing): .spec.unknown: field not"
                         + " declared in schema");
-        assertThat(story.applyError("one", "{'n':'x','map':{'k':1},'ports':[{'port':80,'extra':1}],'list':{}}"))
+        assertThat(scenario.applyError("one", "{'n':'x','map':{'k':1},'ports':[{'port':80,'extra':1}],'list':{}}"))
                 .contains(
                         ".spec.n: expected numeric",
                         ".spec.map.k: expected string, got &value.valueUnstructured{Value:1}",
                         ".spec.list: expected list")
                 .contains(".spec.ports[port=80,protocol=\"TCP\"].extra: field not declared in schema");
-        assertThat(story.applyError("one", "{'ports':[{'protocol':1}]}")).contains("protocol: expected string");
-        assertThat(story.applyError("one", "{'ports':[null]}")).contains("may not have a null element");
-        assertThat(story.applyError("one", "{'set':[{}]}")).contains("has an element that's a map type");
-        assertThat(story.object()).isEmpty();
+        assertThat(scenario.applyError("one", "{'ports':[{'protocol':1}]}")).contains("protocol: expected string");
+        assertThat(scenario.applyError("one", "{'ports':[null]}")).contains("may not have a null element");
+        assertThat(scenario.applyError("one", "{'set':[{}]}")).contains("has an element that's a map type");
+        assertThat(scenario.object()).isEmpty();
     }
 
     @Test
     void schemalessMapsAreGranularAndListsAtomic() {
-        story.applies("one", "{'free':{'a':{'b':[1]},'e':{}},'any':{'x':1}}")
+        scenario.applies("one", "{'free':{'a':{'b':[1]},'e':{}},'any':{'x':1}}")
                 .assertOwners("one Apply: any.x free.a free.e free.a.b")
                 .applies("two", "{'free':{'a':{'c':null}}}")
                 .assertSpec("{'free':{'a':{'b':[1],'c':null},'e':{}},'any':{'x':1}}")
@@ -156,7 +156,7 @@ class ApplyScenariosTest {
 
     @Test
     void emptyAndNullContainersAreOwnedAndRemoveNothing() {
-        story.applies("one", "{'map':{'x':'1'}}")
+        scenario.applies("one", "{'map':{'x':'1'}}")
                 .applies("two", "{'map':{}}")
                 .applies("three", "{'map':null}")
                 .assertSpec("{'map':{'x':'1'}}")
@@ -165,39 +165,39 @@ class ApplyScenariosTest {
 
     @Test
     void anIdenticalApplyIsANoOp() {
-        story.applies("one", "{'a':'1','set':['p']}");
-        var before = story.object().deepCopy();
+        scenario.applies("one", "{'a':'1','set':['p']}");
+        var before = scenario.object().deepCopy();
 
-        story.applies("one", "{'set':['p'],'a':'1'}");
+        scenario.applies("one", "{'set':['p'],'a':'1'}");
 
-        assertThat(story.object()).isEqualTo(before);
+        assertThat(scenario.object()).isEqualTo(before);
     }
 
     @Test
     void aManagerThatOnlySharesFieldsHasNoTimestamp() {
-        story.applies("one", "{'a':'1'}").applies("two", "{'a':'1'}");
-        assertThat(story.managers()).containsExactly("two Apply v1 -: a", "one Apply v1 01: a");
+        scenario.applies("one", "{'a':'1'}").applies("two", "{'a':'1'}");
+        assertThat(scenario.managers()).containsExactly("two Apply v1 -: a", "one Apply v1 01: a");
 
-        story.forceApplies("two", "{'a':'2'}").applies("one", "{'a':'2','b':'1'}");
-        assertThat(story.managers()).containsExactly("two Apply v1 03: a", "one Apply v1 04: a b");
+        scenario.forceApplies("two", "{'a':'2'}").applies("one", "{'a':'2','b':'1'}");
+        assertThat(scenario.managers()).containsExactly("two Apply v1 03: a", "one Apply v1 04: a b");
     }
 
     @Test
     void updatesAreUntrackedUntilTheFirstApply() {
-        story.updates("up", "{'a':'1','b':'1'}")
+        scenario.updates("up", "{'a':'1','b':'1'}")
                 .assertOwners("up Update: .spec a b")
                 .setsManagedFields("up", "[{}]")
                 .assertOwners()
                 .updates("up", "{'a':'2','b':'1'}")
                 .assertOwners();
-        assertThat(story.applyError("one", "{'a':'3'}"))
+        assertThat(scenario.applyError("one", "{'a':'3'}"))
                 .isEqualTo("Apply failed with 1 conflict: conflict with \"before-first-apply\" using v1: .spec.a");
-        story.applies("one", "{'a':'2'}").assertOwners("before-first-apply Update: .spec a b", "one Apply: a");
+        scenario.applies("one", "{'a':'2'}").assertOwners("before-first-apply Update: .spec a b", "one Apply: a");
     }
 
     @Test
     void acceptsEditedManagedFieldsAndIgnoresMalformedOnes() {
-        story.applies("one", "{'a':'1','b':'1'}")
+        scenario.applies("one", "{'a':'1','b':'1'}")
                 .setsManagedFields(
                         "up",
                         "[{'manager':'two','operation':'Apply','apiVersion':'v1','fieldsType':'FieldsV1','fieldsV1':{'f:spec':{'f:a':{}}}}]")
@@ -249,9 +249,10 @@ class ApplyScenariosTest {
 
     @Test
     void migratesOwnershipFromGranularToAtomic() {
-        story.applies("one", "{'map':{'x':'1'},'set':['p']}").applies("two", "{'map':{'y':'1'}}");
-        ApplyScenario changed = story.withSchema(SCHEMA.replace("'map':{", "'map':{'x-kubernetes-map-type':'atomic',")
-                .replace("'x-kubernetes-list-type':'set'", "'x-kubernetes-list-type':'atomic'"));
+        scenario.applies("one", "{'map':{'x':'1'},'set':['p']}").applies("two", "{'map':{'y':'1'}}");
+        ApplyScenario changed =
+                scenario.withSchema(SCHEMA.replace("'map':{", "'map':{'x-kubernetes-map-type':'atomic',")
+                        .replace("'x-kubernetes-list-type':'set'", "'x-kubernetes-list-type':'atomic'"));
 
         changed.applies("two", "{'map':{'x':'1','y':'1'},'a':'1'}")
                 .assertOwners("one Apply: map set", "two Apply: a map");
@@ -259,8 +260,8 @@ class ApplyScenariosTest {
 
     @Test
     void migratesOwnershipFromAtomicToGranular() {
-        story.applies("one", "{'whole':{'x':'1'}}");
-        ApplyScenario changed = story.withSchema(SCHEMA.replace("'x-kubernetes-map-type':'atomic',", ""));
+        scenario.applies("one", "{'whole':{'x':'1'}}");
+        ApplyScenario changed = scenario.withSchema(SCHEMA.replace("'x-kubernetes-map-type':'atomic',", ""));
 
         changed.applies("two", "{'whole':{'x':'2'}}")
                 .assertSpec("{'whole':{'x':'2'}}")
@@ -272,9 +273,9 @@ class ApplyScenariosTest {
         StringBuilder map = new StringBuilder("{'map':{");
         for (int i = 0; i < 13; i++) {
             map.append(i == 0 ? "" : ",").append("'k").append((char) ('a' + i)).append("':'1'");
-            story.updates("up" + (char) ('a' + i), map + "}}");
+            scenario.updates("up" + (char) ('a' + i), map + "}}");
         }
-        assertThat(story.managers())
+        assertThat(scenario.managers())
                 .hasSize(10)
                 .anyMatch(m -> m.equals("ancient-changes Update v1 04: .spec map map.ka map.kb map.kc map.kd"));
     }

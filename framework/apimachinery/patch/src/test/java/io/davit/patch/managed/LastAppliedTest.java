@@ -18,7 +18,7 @@ class LastAppliedTest {
 
     @Test
     void kubectlTakesOverClientSideAppliedFields() {
-        ObjectNode live = live("{'a':'1','b':'1'}", "{'a':'1','b':'1'}");
+        ObjectNode live = liveObject("{'a':'1','b':'1'}", "{'a':'1','b':'1'}");
 
         ObjectNode applied = apply(live, "{'a':'2'}", "kubectl");
 
@@ -30,7 +30,7 @@ class LastAppliedTest {
 
     @Test
     void doesNotTakeOverFieldsChangedByOthers() {
-        ObjectNode live = live("{'a':'1','b':'changed'}", "{'a':'1','b':'1'}");
+        ObjectNode live = liveObject("{'a':'1','b':'changed'}", "{'a':'1','b':'1'}");
 
         assertThatThrownBy(() -> apply(live, "{'a':'2','b':'2'}", "kubectl"))
                 .hasMessage(
@@ -39,7 +39,7 @@ class LastAppliedTest {
 
     @Test
     void otherManagersIgnoreTheAnnotation() {
-        ObjectNode live = live("{'a':'1','b':'1'}", "{'a':'1','b':'1'}");
+        ObjectNode live = liveObject("{'a':'1','b':'1'}", "{'a':'1','b':'1'}");
 
         assertThatThrownBy(() -> apply(live, "{'a':'2'}", "deployer")).hasMessageContaining("conflict with");
         assertThat(annotation(apply(live, "{'a':'1'}", "deployer"))).isEqualTo(annotation(live));
@@ -47,7 +47,7 @@ class LastAppliedTest {
 
     @Test
     void aMalformedAnnotationTransfersNothing() {
-        ObjectNode live = live("{'a':'1'}", "{'a':'1'}");
+        ObjectNode live = liveObject("{'a':'1'}", "{'a':'1'}");
         live.withObject("/metadata/annotations").put(ANNOTATION, "{");
 
         assertThatThrownBy(() -> apply(live, "{'a':'2'}", "kubectl")).hasMessageContaining("conflict with");
@@ -65,7 +65,7 @@ class LastAppliedTest {
                 "2026-01-01T00:00:01Z");
     }
 
-    private static ObjectNode live(String data, String lastApplied) {
+    private static ObjectNode liveObject(String data, String lastApplied) {
         ObjectNode live = object(data);
         live.withObject("/metadata").put("uid", "u");
         live.withObject("/metadata/annotations").put(ANNOTATION, Json.text(object(lastApplied)));

@@ -68,26 +68,26 @@ class OwnershipModelTest {
         }
     }
 
-    private static void assertIdempotent(ApplyScenario story, String writer, TreeMap<String, String> said) {
-        ObjectNode before = story.object().deepCopy();
-        story.applies(writer, spec(said));
-        assertThat(story.object()).isEqualTo(before);
+    private static void assertIdempotent(ApplyScenario scenario, String writer, TreeMap<String, String> appliedValues) {
+        ObjectNode before = scenario.object().deepCopy();
+        scenario.applies(writer, spec(appliedValues));
+        assertThat(scenario.object()).isEqualTo(before);
     }
 
-    private boolean modelConflicts(String writer, Map<String, String> said) {
-        return said.entrySet().stream()
+    private boolean modelConflicts(String writer, Map<String, String> appliedValues) {
+        return appliedValues.entrySet().stream()
                 .anyMatch(leaf -> !leaf.getValue().equals(leaves.get(leaf.getKey()))
                         && owners.entrySet().stream()
                                 .anyMatch(owner -> !owner.getKey().equals(writer + " Apply")
                                         && owner.getValue().contains(leaf.getKey())));
     }
 
-    private void applyToModel(String writer, Map<String, String> said) {
+    private void applyToModel(String writer, Map<String, String> appliedValues) {
         String applier = writer + " Apply";
         Set<String> left = new TreeSet<>(owners.getOrDefault(applier, new TreeSet<>()));
-        left.removeAll(said.keySet());
-        owners.put(applier, new TreeSet<>(said.keySet()));
-        said.forEach((leaf, value) -> {
+        left.removeAll(appliedValues.keySet());
+        owners.put(applier, new TreeSet<>(appliedValues.keySet()));
+        appliedValues.forEach((leaf, value) -> {
             if (!value.equals(leaves.put(leaf, value))) {
                 transferTo(applier, leaf);
             }
@@ -151,9 +151,9 @@ class OwnershipModelTest {
         return Json.text(spec).replace("\"", "'");
     }
 
-    private static Map<String, String> leavesOf(ApplyScenario story) {
+    private static Map<String, String> leavesOf(ApplyScenario scenario) {
         TreeMap<String, String> all = new TreeMap<>();
-        for (Map.Entry<String, JsonNode> field : story.object().path("spec").properties()) {
+        for (Map.Entry<String, JsonNode> field : scenario.object().path("spec").properties()) {
             switch (field.getKey()) {
                 case "set" -> field.getValue().forEach(item -> all.put("set[=" + item + "]", ""));
                 case "whole" -> all.put("whole", field.getValue().path(0).asString());
@@ -170,9 +170,9 @@ class OwnershipModelTest {
     }
 
     /** Owners of leaves: that a map or list is there is not the model's concern. */
-    private static Map<String, TreeSet<String>> ownersOf(ApplyScenario story) {
+    private static Map<String, TreeSet<String>> ownersOf(ApplyScenario scenario) {
         TreeMap<String, TreeSet<String>> all = new TreeMap<>();
-        for (String manager : story.managers()) {
+        for (String manager : scenario.managers()) {
             String[] words = manager.split(" ");
             TreeSet<String> owned = new TreeSet<>();
             for (String path : manager.substring(manager.indexOf(": ") + 2).split(" ")) {

@@ -26,14 +26,14 @@ class ScaleOwnershipTest {
         String other = entry("other", "Update", "example.com/v1", "", "{'f:spec':{'f:a':{}}}");
         String second = entry("second", "Update", "example.com/v2", "", "{'f:spec':{'f:replicas':{}}}");
 
-        assertThat(describe(of(APP, other, second).ofScale()))
+        assertThat(describe(scaleOwnership(APP, other, second).ofScale()))
                 .containsExactly(
                         "app Apply autoscaling/v1  T .spec.replicas", "second Update autoscaling/v1  T .spec.replicas");
     }
 
     @Test
     void scalingTakesOwnershipWithoutATimestamp() {
-        assertThat(describe(of(APP).ofObject(list(SCALER), "example.com/v1")))
+        assertThat(describe(scaleOwnership(APP).ofObject(list(SCALER), "example.com/v1")))
                 .containsExactly(
                         "scaler Apply example.com/v1 scale - .spec.size.count", "app Apply example.com/v1  T .spec.a");
     }
@@ -42,7 +42,7 @@ class ScaleOwnershipTest {
     void removesAManagerThatLosesItsOnlyField() {
         String only = entry("only", "Update", "example.com/v2", "scale", "{'f:spec':{'f:replicas':{}}}");
 
-        assertThat(describe(of(only).ofObject(list(SCALER), "example.com/v1")))
+        assertThat(describe(scaleOwnership(only).ofObject(list(SCALER), "example.com/v1")))
                 .containsExactly("scaler Apply example.com/v1 scale - .spec.size.count");
     }
 
@@ -50,21 +50,21 @@ class ScaleOwnershipTest {
     void keepsTheEntryOfAnUnchangedOwner() {
         String app = entry("app", "Apply", "autoscaling/v1", "", "{'f:spec':{'f:replicas':{}}}");
 
-        assertThat(describe(of(APP).ofObject(list(app), "example.com/v1")))
+        assertThat(describe(scaleOwnership(APP).ofObject(list(app), "example.com/v1")))
                 .containsExactly("app Apply example.com/v1  T .spec.a .spec.size.count");
     }
 
     @Test
-    void keepsUnscalableVersionsAndDropsUnknownOnes() {
+    void keepsEntriesOfVersionsWithoutScaleButNotOfUnknownVersions() {
         String third = entry("third", "Update", "example.com/v3", "", "{'f:spec':{'f:replicas':{}}}");
         String gone = entry("gone", "Update", "example.com/v9", "", "{'f:spec':{'f:replicas':{}}}");
 
-        assertThat(describe(of(third, gone).ofScale())).isEmpty();
-        assertThat(describe(of(third, gone).ofObject(list(), "example.com/v1")))
+        assertThat(describe(scaleOwnership(third, gone).ofScale())).isEmpty();
+        assertThat(describe(scaleOwnership(third, gone).ofObject(list(), "example.com/v1")))
                 .containsExactly("third Update example.com/v3  T .spec.replicas");
     }
 
-    private static ScaleOwnership of(String... entries) {
+    private static ScaleOwnership scaleOwnership(String... entries) {
         return ScaleOwnership.of(list(entries), PATHS);
     }
 

@@ -18,11 +18,11 @@ public final class RightsInUse {
     private static final int MAX_CACHE_SIZE = 50_000;
 
     private final List<Permission> permissions = new ArrayList<>();
-    private final Set<String> names = new HashSet<>();
+    private final Set<String> resourceNames = new HashSet<>();
     private final Map<Action, Boolean> cache = new ConcurrentHashMap<>();
 
     public RightsInUse(Collection<HeldRule> rules) {
-        rules.forEach(this::split);
+        rules.forEach(this::addPermissionsOf);
     }
 
     /** One verb on one resource, or on one path. */
@@ -38,9 +38,9 @@ public final class RightsInUse {
         }
     }
 
-    private void split(HeldRule held) {
+    private void addPermissionsOf(HeldRule held) {
         Rule rule = held.rule();
-        names.addAll(rule.names());
+        resourceNames.addAll(rule.names());
         for (String verb : rule.verbs()) {
             for (String group : rule.groups()) {
                 for (String resource : rule.resources()) {
@@ -74,7 +74,7 @@ public final class RightsInUse {
                         on.resource(),
                         on.subresource(),
                         on.namespace(),
-                        names.contains(on.name()) ? on.name() : "");
+                        resourceNames.contains(on.name()) ? on.name() : "");
         };
     }
 

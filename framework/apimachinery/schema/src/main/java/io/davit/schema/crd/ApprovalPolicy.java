@@ -46,13 +46,13 @@ public final class ApprovalPolicy {
         if (!isProtected(crd)) {
             return Optional.empty();
         }
-        State state = state(crd);
+        State state = approvalState(crd);
         return Optional.of(new Condition(CrdConditions.APPROVAL, state.status, state.reason, message(crd, state)));
     }
 
     static void validate(ObjectNode crd, @Nullable ObjectNode old, FieldErrors errors) {
-        State state = state(crd);
-        if (!isProtected(crd) || (old != null && state(old) == state)) {
+        State state = approvalState(crd);
+        if (!isProtected(crd) || (old != null && approvalState(old) == state)) {
             return;
         }
         switch (state) {
@@ -76,7 +76,7 @@ public final class ApprovalPolicy {
         return group.endsWith(".k8s.io") || group.endsWith(".kubernetes.io");
     }
 
-    private static State state(ObjectNode crd) {
+    private static State approvalState(ObjectNode crd) {
         String annotation = annotation(crd);
         if (annotation.isEmpty()) {
             return State.MISSING;

@@ -22,72 +22,72 @@ final class CrdPrinter {
 
     private CrdPrinter() {}
 
-    static JsonNode schema(@Nullable JsonNode from) {
+    static JsonNode convertSchema(@Nullable JsonNode from) {
         if (from == null || !from.isObject()) {
             return NullNode.getInstance();
         }
         ObjectNode to = Json.object();
-        to.set("ID", text(from, "id"));
-        to.set("Schema", text(from, "$schema"));
+        to.set("ID", stringField(from, "id"));
+        to.set("Schema", stringField(from, "$schema"));
         to.set("Ref", sortedField(from, "$ref"));
-        to.set("Description", text(from, "description"));
-        to.set("Type", text(from, "type"));
-        to.set("Nullable", flag(from, "nullable"));
-        to.set("Format", text(from, "format"));
-        to.set("Title", text(from, "title"));
+        to.set("Description", stringField(from, "description"));
+        to.set("Type", stringField(from, "type"));
+        to.set("Nullable", booleanField(from, "nullable"));
+        to.set("Format", stringField(from, "format"));
+        to.set("Title", stringField(from, "title"));
         to.set("Default", sortedField(from, "default"));
         to.set("Maximum", sortedField(from, "maximum"));
-        to.set("ExclusiveMaximum", flag(from, "exclusiveMaximum"));
+        to.set("ExclusiveMaximum", booleanField(from, "exclusiveMaximum"));
         to.set("Minimum", sortedField(from, "minimum"));
-        to.set("ExclusiveMinimum", flag(from, "exclusiveMinimum"));
+        to.set("ExclusiveMinimum", booleanField(from, "exclusiveMinimum"));
         to.set("MaxLength", sortedField(from, "maxLength"));
         to.set("MinLength", sortedField(from, "minLength"));
-        to.set("Pattern", text(from, "pattern"));
+        to.set("Pattern", stringField(from, "pattern"));
         to.set("MaxItems", sortedField(from, "maxItems"));
         to.set("MinItems", sortedField(from, "minItems"));
-        to.set("UniqueItems", flag(from, "uniqueItems"));
+        to.set("UniqueItems", booleanField(from, "uniqueItems"));
         to.set("MultipleOf", sortedField(from, "multipleOf"));
         to.set("Enum", sortedField(from, "enum"));
         to.set("MaxProperties", sortedField(from, "maxProperties"));
         to.set("MinProperties", sortedField(from, "minProperties"));
         to.set("Required", sortedField(from, "required"));
-        to.set("Items", items(from.path("items")));
-        to.set("AllOf", list(from.path("allOf"), CrdPrinter::schema));
-        to.set("OneOf", list(from.path("oneOf"), CrdPrinter::schema));
-        to.set("AnyOf", list(from.path("anyOf"), CrdPrinter::schema));
-        to.set("Not", schema(from.path("not")));
-        to.set("Properties", map(from.path("properties"), CrdPrinter::schema));
-        to.set("AdditionalProperties", schemaOrBoolean(from.path("additionalProperties")));
-        to.set("PatternProperties", map(from.path("patternProperties"), CrdPrinter::schema));
-        to.set("Dependencies", map(from.path("dependencies"), CrdPrinter::dependency));
-        to.set("AdditionalItems", schemaOrBoolean(from.path("additionalItems")));
-        to.set("Definitions", map(from.path("definitions"), CrdPrinter::schema));
-        to.set("ExternalDocs", externalDocs(from.path("externalDocs")));
+        to.set("Items", convertItems(from.path("items")));
+        to.set("AllOf", convertList(from.path("allOf"), CrdPrinter::convertSchema));
+        to.set("OneOf", convertList(from.path("oneOf"), CrdPrinter::convertSchema));
+        to.set("AnyOf", convertList(from.path("anyOf"), CrdPrinter::convertSchema));
+        to.set("Not", convertSchema(from.path("not")));
+        to.set("Properties", convertMap(from.path("properties"), CrdPrinter::convertSchema));
+        to.set("AdditionalProperties", convertSchemaOrBoolean(from.path("additionalProperties")));
+        to.set("PatternProperties", convertMap(from.path("patternProperties"), CrdPrinter::convertSchema));
+        to.set("Dependencies", convertMap(from.path("dependencies"), CrdPrinter::convertDependency));
+        to.set("AdditionalItems", convertSchemaOrBoolean(from.path("additionalItems")));
+        to.set("Definitions", convertMap(from.path("definitions"), CrdPrinter::convertSchema));
+        to.set("ExternalDocs", convertExternalDocs(from.path("externalDocs")));
         to.set("Example", sortedField(from, "example"));
         to.set("XPreserveUnknownFields", sortedField(from, EXTENSION_PREFIX + "preserve-unknown-fields"));
-        to.set("XEmbeddedResource", flag(from, EXTENSION_PREFIX + "embedded-resource"));
-        to.set("XIntOrString", flag(from, EXTENSION_PREFIX + "int-or-string"));
+        to.set("XEmbeddedResource", booleanField(from, EXTENSION_PREFIX + "embedded-resource"));
+        to.set("XIntOrString", booleanField(from, EXTENSION_PREFIX + "int-or-string"));
         to.set("XListMapKeys", sortedField(from, EXTENSION_PREFIX + "list-map-keys"));
         to.set("XListType", sortedField(from, EXTENSION_PREFIX + "list-type"));
         to.set("XMapType", sortedField(from, EXTENSION_PREFIX + "map-type"));
-        to.set("XValidations", list(from.path(EXTENSION_PREFIX + "validations"), CrdPrinter::rule));
+        to.set("XValidations", convertList(from.path(EXTENSION_PREFIX + "validations"), CrdPrinter::convertRule));
         return to;
     }
 
     /** Formats the value of a per-version field; null if it is absent. */
-    static JsonNode versionField(String field, @Nullable JsonNode value) {
+    static JsonNode convertVersionField(String field, @Nullable JsonNode value) {
         if (value == null || value.isNull()) {
             return NullNode.getInstance();
         }
         return switch (field) {
-            case "schema" -> Json.object().set("OpenAPIV3Schema", schema(value.path("openAPIV3Schema")));
-            case "subresources" -> subresources(value);
-            case "additionalPrinterColumns" -> list(value, CrdPrinter::column);
-            default -> list(value, each -> Json.object().set("JSONPath", text(each, "jsonPath")));
+            case "schema" -> Json.object().set("OpenAPIV3Schema", convertSchema(value.path("openAPIV3Schema")));
+            case "subresources" -> convertSubresources(value);
+            case "additionalPrinterColumns" -> convertList(value, CrdPrinter::convertColumn);
+            default -> convertList(value, each -> Json.object().set("JSONPath", stringField(each, "jsonPath")));
         };
     }
 
-    private static JsonNode subresources(JsonNode value) {
+    private static JsonNode convertSubresources(JsonNode value) {
         ObjectNode all = Json.object();
         all.set("Status", value.path("status").isObject() ? Json.object() : NullNode.getInstance());
         JsonNode scale = value.path("scale");
@@ -95,72 +95,72 @@ final class CrdPrinter {
             return all.putNull("Scale");
         }
         ObjectNode paths = all.putObject("Scale");
-        paths.set("SpecReplicasPath", text(scale, "specReplicasPath"));
-        paths.set("StatusReplicasPath", text(scale, "statusReplicasPath"));
+        paths.set("SpecReplicasPath", stringField(scale, "specReplicasPath"));
+        paths.set("StatusReplicasPath", stringField(scale, "statusReplicasPath"));
         paths.set("LabelSelectorPath", sortedField(scale, "labelSelectorPath"));
         return all;
     }
 
-    private static JsonNode column(JsonNode from) {
+    private static JsonNode convertColumn(JsonNode from) {
         ObjectNode column = Json.object();
-        column.set("Name", text(from, "name"));
-        column.set("Type", text(from, "type"));
-        column.set("Format", text(from, "format"));
-        column.set("Description", text(from, "description"));
+        column.set("Name", stringField(from, "name"));
+        column.set("Type", stringField(from, "type"));
+        column.set("Format", stringField(from, "format"));
+        column.set("Description", stringField(from, "description"));
         column.put("Priority", from.path("priority").asInt(0));
-        column.set("JSONPath", text(from, "jsonPath"));
+        column.set("JSONPath", stringField(from, "jsonPath"));
         return column;
     }
 
-    private static JsonNode rule(JsonNode from) {
+    private static JsonNode convertRule(JsonNode from) {
         ObjectNode rule = Json.object();
-        rule.set("Rule", text(from, "rule"));
-        rule.set("Message", text(from, "message"));
-        rule.set("MessageExpression", text(from, "messageExpression"));
+        rule.set("Rule", stringField(from, "rule"));
+        rule.set("Message", stringField(from, "message"));
+        rule.set("MessageExpression", stringField(from, "messageExpression"));
         rule.set("Reason", sortedField(from, "reason"));
-        rule.set("FieldPath", text(from, "fieldPath"));
+        rule.set("FieldPath", stringField(from, "fieldPath"));
         rule.set("OptionalOldSelf", sortedField(from, "optionalOldSelf"));
         return rule;
     }
 
-    private static JsonNode items(JsonNode items) {
+    private static JsonNode convertItems(JsonNode items) {
         if (!items.isContainer()) {
             return NullNode.getInstance();
         }
         ObjectNode union = Json.object();
-        union.set("Schema", items.isObject() ? schema(items) : NullNode.getInstance());
-        union.set("JSONSchemas", list(items, CrdPrinter::schema));
+        union.set("Schema", items.isObject() ? convertSchema(items) : NullNode.getInstance());
+        union.set("JSONSchemas", convertList(items, CrdPrinter::convertSchema));
         return union;
     }
 
-    private static JsonNode schemaOrBoolean(JsonNode value) {
+    private static JsonNode convertSchemaOrBoolean(JsonNode value) {
         if (!value.isObject() && !value.isBoolean()) {
             return NullNode.getInstance();
         }
         ObjectNode union = Json.object();
         union.set("Allows", BooleanNode.valueOf(value.isObject() || value.booleanValue()));
-        union.set("Schema", schema(value));
+        union.set("Schema", convertSchema(value));
         return union;
     }
 
-    private static JsonNode dependency(JsonNode value) {
+    private static JsonNode convertDependency(JsonNode value) {
         ObjectNode union = Json.object();
-        union.set("Schema", schema(value));
+        union.set("Schema", convertSchema(value));
         union.set("Property", value.isArray() ? value : NullNode.getInstance());
         return union;
     }
 
-    private static JsonNode externalDocs(JsonNode from) {
+    private static JsonNode convertExternalDocs(JsonNode from) {
         if (!from.isObject()) {
             return NullNode.getInstance();
         }
         ObjectNode documents = Json.object();
-        documents.set("Description", text(from, "description"));
-        documents.set("URL", text(from, "url"));
+        documents.set("Description", stringField(from, "description"));
+        documents.set("URL", stringField(from, "url"));
         return documents;
     }
 
-    private static JsonNode list(JsonNode from, UnaryOperator<JsonNode> converter) {
+    private static JsonNode convertList(JsonNode from, UnaryOperator<JsonNode> converter) {
         if (!from.isArray()) {
             return NullNode.getInstance();
         }
@@ -169,7 +169,7 @@ final class CrdPrinter {
         return list;
     }
 
-    private static JsonNode map(JsonNode from, UnaryOperator<JsonNode> converter) {
+    private static JsonNode convertMap(JsonNode from, UnaryOperator<JsonNode> converter) {
         if (!from.isObject()) {
             return NullNode.getInstance();
         }
@@ -180,11 +180,11 @@ final class CrdPrinter {
         return map;
     }
 
-    private static JsonNode text(JsonNode from, String field) {
+    private static JsonNode stringField(JsonNode from, String field) {
         return StringNode.valueOf(from.path(field).asString(""));
     }
 
-    private static JsonNode flag(JsonNode from, String field) {
+    private static JsonNode booleanField(JsonNode from, String field) {
         return BooleanNode.valueOf(from.path(field).asBoolean(false));
     }
 

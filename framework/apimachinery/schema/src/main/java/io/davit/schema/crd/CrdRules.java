@@ -27,7 +27,7 @@ import tools.jackson.databind.node.ObjectNode;
  */
 public final class CrdRules {
 
-    private static final FieldPath SPEC = FieldPath.of("spec");
+    private static final FieldPath SPEC_PATH = FieldPath.of("spec");
     private static final FieldPath STORED_VERSIONS = FieldPath.of("status", "storedVersions");
     private static final int MAX_DEPRECATION_WARNING_BYTES = 256;
 
@@ -83,7 +83,7 @@ public final class CrdRules {
         FieldErrors errors = new FieldErrors();
         CrdSpec spec = CrdSpec.of(crd);
         String name = crd.path("metadata").path("name").asString("");
-        String desired = spec.names().path("plural").asString("") + "." + spec.text("group");
+        String desired = spec.names().path("plural").asString("") + "." + spec.stringField("group");
         if (!name.isEmpty() && !name.equals(desired)) {
             errors.invalid(FieldPath.of("metadata", "name"), name, "must be spec.names.plural+\".\"+spec.group");
         }
@@ -102,11 +102,13 @@ public final class CrdRules {
         boolean badCaBundleAllowed = !established || ConversionRules.hasBadCaBundle(before.conversion());
         validateSpec(spec, new Context(badCaBundleAllowed, rules, unchangedVersions(spec, before)), errors);
         if (established) {
-            validateImmutable(SPEC.child("scope"), spec.text("scope"), before.text("scope"), errors);
-            validateImmutable(SPEC.child("names", "kind"), name(spec, "kind"), name(before, "kind"), errors);
+            validateImmutable(SPEC_PATH.child("scope"), spec.stringField("scope"), before.stringField("scope"), errors);
+            validateImmutable(
+                    SPEC_PATH.child("names", "kind"), namesField(spec, "kind"), namesField(before, "kind"), errors);
         }
-        validateImmutable(SPEC.child("group"), spec.text("group"), before.text("group"), errors);
-        validateImmutable(SPEC.child("names", "plural"), name(spec, "plural"), name(before, "plural"), errors);
+        validateImmutable(SPEC_PATH.child("group"), spec.stringField("group"), before.stringField("group"), errors);
+        validateImmutable(
+                SPEC_PATH.child("names", "plural"), namesField(spec, "plural"), namesField(before, "plural"), errors);
         validateStatus(crd, spec, errors);
         ApprovalPolicy.validate(crd, old, errors);
         validatePreservesUnknownFields(spec, before, errors);
@@ -128,7 +130,7 @@ public final class CrdRules {
     }
 
     /** The validation options. */
-    private record Context(boolean badCaBundleAllowed, RuleChecker rules, Set<String> unchanged) {}
+    private record Context(boolean badCaBundleAllowed, RuleChecker rules, Set<String> unchangedVersionNames) {}
 
     public static List<Cause> validateStatusUpdate(ObjectNode crd) {
         FieldErrors errors = new FieldErrors();
@@ -163,52 +165,54 @@ public final class CrdRules {
     }
 
     private static void validateSpec(CrdSpec spec, Context context, FieldErrors errors) {
-        validateGroup(spec.text("group"), errors);
-        String scope = spec.text("scope");
+        validateGroup(spec.stringField("group"), errors);
+        String scope = spec.stringField("scope");
         if (scope.isEmpty()) {
-            errors.required(SPEC.child("scope"), "");
+            errors.required(SPEC_PATH.child("scope"), "");
         } else if (!scope.equals("Cluster") && !scope.equals("Namespaced")) {
-            errors.notSupported(SPEC.child("scope"), scope, List.of("Cluster", "Namespaced"));
+            errors.notSupported(SPEC_PATH.child("scope"), scope, List.of("Cluster", "Namespaced"));
         }
         validateVersions(spec, context, errors);
         for (String field : List.of("plural", "singular", "kind", "listKind")) {
-            if (name(spec, field).isEmpty()) {
-                errors.required(SPEC.child("names", field), "");
+            if (namesField(spec, field).isEmpty()) {
+                errors.required(SPEC_PATH.child("names", field), "");
             }
         }
-        NameRules.validate(SPEC.child("names"), spec.names(), errors);
+        NameRules.validate(SPEC_PATH.child("names"), spec.names(), errors);
         JsonNode schema = spec.sharedField("schema");
         if (schema != null) {
-            validateSchema(SPEC.child("validation"), schema, spec.hasStatus(), context.rules(), false, errors);
+            validateSchema(SPEC_PATH.child("validation"), schema, spec.hasStatus(), context.rules(), false, errors);
         }
-        SubresourceRules.validate(SPEC.child("subresources"), spec.sharedField("subresources"), errors);
+        SubresourceRules.validate(SPEC_PATH.child("subresources"), spec.sharedField("subresources"), errors);
         SubresourceRules.validateColumns(
-                SPEC.child("additionalPrinterColumns"), spec.sharedField("additionalPrinterColumns"), errors);
+                SPEC_PATH.child("additionalPrinterColumns"), spec.sharedField("additionalPrinterColumns"), errors);
         JsonNode fields = spec.sharedField("selectableFields");
         if (fields != null && schema == null) {
-            errors.invalid(SPEC.child("selectableFields"), "", "may only be set when validations.schema is included");
+            errors.invalid(
+                    SPEC_PATH.child("selectableFields"), "", "may only be set when validations.schema is included");
         } else if (fields != null) {
             JsonNode first = spec.versions().get(0).path("schema").path("openAPIV3Schema");
-            SelectableFieldRules.validate(SPEC.child("selectableFields"), fields, first, errors);
+            SelectableFieldRules.validate(SPEC_PATH.child("selectableFields"), fields, first, errors);
         }
-        ConversionRules.validate(SPEC.child("conversion"), spec.conversion(), context.badCaBundleAllowed(), errors);
+        ConversionRules.validate(
+                SPEC_PATH.child("conversion"), spec.conversion(), context.badCaBundleAllowed(), errors);
     }
 
     private static void validateGroup(String group, FieldErrors errors) {
         if (group.isEmpty()) {
-            errors.required(SPEC.child("group"), "");
+            errors.required(SPEC_PATH.child("group"), "");
             return;
         }
         List<String> problems = Names.dns1123Subdomain(group);
         if (!problems.isEmpty()) {
-            errors.invalid(SPEC.child("group"), group, String.join(",", problems));
+            errors.invalid(SPEC_PATH.child("group"), group, String.join(",", problems));
         } else if (group.indexOf('.') < 0) {
-            errors.invalid(SPEC.child("group"), group, "should be a domain with at least one dot");
+            errors.invalid(SPEC_PATH.child("group"), group, "should be a domain with at least one dot");
         }
     }
 
     private static void validateVersions(CrdSpec spec, Context context, FieldErrors errors) {
-        FieldPath path = SPEC.child("versions");
+        FieldPath path = SPEC_PATH.child("versions");
         List<JsonNode> versions = spec.versions();
         for (int i = 0; i < versions.size(); i++) {
             if (!versions.get(i).path("schema").path("openAPIV3Schema").isObject()) {
@@ -234,13 +238,13 @@ public final class CrdRules {
         if (storage != 1) {
             errors.invalid(
                     path,
-                    spec.node("versions").isArray() ? formatVersions(spec) : null,
+                    spec.field("versions").isArray() ? formatVersions(spec) : null,
                     "must have exactly one version marked as storage version");
         }
         String first = versions.isEmpty() ? "" : versions.get(0).path("name").asString("");
         List<String> problems = Names.dns1035Label(first);
         if (!first.isEmpty() && !problems.isEmpty()) {
-            errors.invalid(SPEC.child("version"), first, String.join(",", problems));
+            errors.invalid(SPEC_PATH.child("version"), first, String.join(",", problems));
         }
     }
 
@@ -258,7 +262,7 @@ public final class CrdRules {
             for (String field : List.of("schema", "subresources", "additionalPrinterColumns", "selectableFields")) {
                 one.set(
                         field.substring(0, 1).toUpperCase(Locale.ROOT) + field.substring(1),
-                        CrdPrinter.versionField(field, spec.versionField(version, field)));
+                        CrdPrinter.convertVersionField(field, spec.versionField(version, field)));
             }
         }
         return all;
@@ -269,8 +273,8 @@ public final class CrdRules {
         validateDeprecationWarning(path.child("deprecationWarning"), version, errors);
         JsonNode schema = spec.versionField(version, "schema");
         if (schema != null) {
-            boolean unchanged =
-                    context.unchanged().contains(version.path("name").asString(""));
+            boolean unchanged = context.unchangedVersionNames()
+                    .contains(version.path("name").asString(""));
             validateSchema(
                     path.child("schema"), schema, CrdSpec.hasStatus(version), context.rules(), unchanged, errors);
         }
@@ -404,26 +408,28 @@ public final class CrdRules {
     }
 
     private static void validatePreservesUnknownFields(CrdSpec spec, @Nullable CrdSpec before, FieldErrors errors) {
-        boolean was = before != null && before.node("preserveUnknownFields").asBoolean(false);
-        if (spec.node("preserveUnknownFields").asBoolean(false) && spec.hasDefaults()) {
+        boolean was = before != null && before.field("preserveUnknownFields").asBoolean(false);
+        if (spec.field("preserveUnknownFields").asBoolean(false) && spec.hasDefaults()) {
             errors.invalid(
-                    SPEC.child("preserveUnknownFields"), true, "must be false in order to use defaults in the schema");
+                    SPEC_PATH.child("preserveUnknownFields"),
+                    true,
+                    "must be false in order to use defaults in the schema");
         }
-        if (spec.node("preserveUnknownFields").asBoolean(false) && !was) {
+        if (spec.field("preserveUnknownFields").asBoolean(false) && !was) {
             errors.invalid(
-                    SPEC.child("preserveUnknownFields"),
+                    SPEC_PATH.child("preserveUnknownFields"),
                     true,
                     "cannot set to true, set x-kubernetes-preserve-unknown-fields to true in spec.versions[*].schema instead");
         }
     }
 
-    private static void validateImmutable(FieldPath path, String now, String before, FieldErrors errors) {
-        if (!now.equals(before)) {
-            errors.invalid(path, now, "field is immutable");
+    private static void validateImmutable(FieldPath path, String current, String before, FieldErrors errors) {
+        if (!current.equals(before)) {
+            errors.invalid(path, current, "field is immutable");
         }
     }
 
-    private static String name(CrdSpec spec, String field) {
+    private static String namesField(CrdSpec spec, String field) {
         return spec.names().path(field).asString("");
     }
 }

@@ -31,7 +31,7 @@ final class CrdSpec {
         return versions;
     }
 
-    String text(String field) {
+    String stringField(String field) {
         return spec.path(field).asString("");
     }
 
@@ -43,7 +43,7 @@ final class CrdSpec {
         return spec.path("conversion");
     }
 
-    JsonNode node(String field) {
+    JsonNode field(String field) {
         return spec.path(field);
     }
 

@@ -28,11 +28,11 @@ public record NamesDecision(ObjectNode acceptedNames, Condition namesAccepted, C
         for (ObjectNode other : others) {
             if (!other.path("metadata").path("name").asString("").equals(self)) {
                 JsonNode names = other.path("status").path("acceptedNames");
-                resources.add(text(names, "plural"));
-                resources.add(text(names, "singular"));
-                resources.addAll(strings(names.path("shortNames")));
-                kinds.add(text(names, "kind"));
-                kinds.add(text(names, "listKind"));
+                resources.add(stringField(names, "plural"));
+                resources.add(stringField(names, "singular"));
+                resources.addAll(toStringList(names.path("shortNames")));
+                kinds.add(stringField(names, "kind"));
+                kinds.add(stringField(names, "listKind"));
             }
         }
         return new NameResolver(crd, resources, kinds).decide();
@@ -43,42 +43,42 @@ public record NamesDecision(ObjectNode acceptedNames, Condition namesAccepted, C
         private final ObjectNode crd;
         private final Set<String> usedResources;
         private final Set<String> usedKinds;
-        private final JsonNode requested;
-        private final ObjectNode accepted;
+        private final JsonNode requestedNames;
+        private final ObjectNode acceptedNames;
         private @Nullable Condition conflict;
 
         NameResolver(ObjectNode crd, Set<String> usedResources, Set<String> usedKinds) {
             this.crd = crd;
             this.usedResources = usedResources;
             this.usedKinds = usedKinds;
-            this.requested = crd.path("spec").path("names");
-            this.accepted = crd.path("status").path("acceptedNames") instanceof ObjectNode names
+            this.requestedNames = crd.path("spec").path("names");
+            this.acceptedNames = crd.path("status").path("acceptedNames") instanceof ObjectNode names
                     ? names.deepCopy()
                     : Json.object();
         }
 
         NamesDecision decide() {
-            accept("plural", usedResources, "PluralConflict");
-            accept("singular", usedResources, "SingularConflict");
+            acceptName("plural", usedResources, "PluralConflict");
+            acceptName("singular", usedResources, "SingularConflict");
             acceptShortNames();
-            accept("kind", usedKinds, "KindConflict");
-            accept("listKind", usedKinds, "ListKindConflict");
-            JsonNode categories = requested.path("categories");
+            acceptName("kind", usedKinds, "KindConflict");
+            acceptName("listKind", usedKinds, "ListKindConflict");
+            JsonNode categories = requestedNames.path("categories");
             if (categories.isEmpty()) {
-                accepted.remove("categories");
+                acceptedNames.remove("categories");
             } else {
-                accepted.set("categories", categories.deepCopy());
+                acceptedNames.set("categories", categories.deepCopy());
             }
             // Kubernetes always serializes these two.
             for (String always : List.of("plural", "kind")) {
-                if (!accepted.has(always)) {
-                    accepted.put(always, "");
+                if (!acceptedNames.has(always)) {
+                    acceptedNames.put(always, "");
                 }
             }
             Condition names = conflict == null
                     ? new Condition(CrdConditions.NAMES_ACCEPTED, "True", "NoConflicts", "no conflicts found")
                     : conflict;
-            return new NamesDecision(accepted, names, establishedCondition(names));
+            return new NamesDecision(acceptedNames, names, establishedCondition(names));
         }
 
         private Condition establishedCondition(Condition names) {
@@ -101,31 +101,32 @@ public record NamesDecision(ObjectNode acceptedNames, Condition namesAccepted, C
             return new Condition(CrdConditions.ESTABLISHED, "False", "NotAccepted", "not all names are accepted");
         }
 
-        private void accept(String field, Set<String> usedNames, String reason) {
-            String name = text(requested, field);
-            if (!name.equals(text(accepted, field)) && usedNames.contains(name)) {
+        private void acceptName(String field, Set<String> usedNames, String reason) {
+            String name = stringField(requestedNames, field);
+            if (!name.equals(stringField(acceptedNames, field)) && usedNames.contains(name)) {
                 reject(reason, Set.of(inUseMessage(name)));
             } else if (name.isEmpty()) {
-                accepted.remove(field);
+                acceptedNames.remove(field);
             } else {
-                accepted.put(field, name);
+                acceptedNames.put(field, name);
             }
         }
 
         private void acceptShortNames() {
-            List<String> acceptedShortNames = strings(accepted.path("shortNames"));
+            List<String> acceptedShortNames = toStringList(acceptedNames.path("shortNames"));
             Set<String> rejected = new LinkedHashSet<>();
-            for (String name : strings(requested.path("shortNames"))) {
+            for (String name : toStringList(requestedNames.path("shortNames"))) {
                 if (!acceptedShortNames.contains(name) && usedResources.contains(name)) {
                     rejected.add(inUseMessage(name));
                 }
             }
             if (!rejected.isEmpty()) {
                 reject("ShortNamesConflict", rejected);
-            } else if (requested.path("shortNames").isEmpty()) {
-                accepted.remove("shortNames");
+            } else if (requestedNames.path("shortNames").isEmpty()) {
+                acceptedNames.remove("shortNames");
             } else {
-                accepted.set("shortNames", requested.path("shortNames").deepCopy());
+                acceptedNames.set(
+                        "shortNames", requestedNames.path("shortNames").deepCopy());
             }
         }
 
@@ -143,11 +144,11 @@ public record NamesDecision(ObjectNode acceptedNames, Condition namesAccepted, C
         return Json.quote(name) + " is already in use";
     }
 
-    private static String text(JsonNode names, String field) {
+    private static String stringField(JsonNode names, String field) {
         return names.path(field).asString("");
     }
 
-    private static List<String> strings(JsonNode list) {
+    private static List<String> toStringList(JsonNode list) {
         List<String> texts = new ArrayList<>();
         list.forEach(each -> texts.add(each.asString("")));
         return texts;

@@ -80,7 +80,7 @@ final class SchemaRules {
             if (!ROOT_KEYWORDS_WITH_STATUS.contains(goName(name))) {
                 errors.invalid(
                         path,
-                        CrdPrinter.schema(schema),
+                        CrdPrinter.convertSchema(schema),
                         "only [" + String.join(" ", ROOT_KEYWORDS_WITH_STATUS)
                                 + "] fields are allowed at the root of the schema if the status subresource is enabled");
                 return;
@@ -101,7 +101,7 @@ final class SchemaRules {
             return;
         }
         validateKeywords(path, schema, context);
-        if (flag(schema, "uniqueItems")) {
+        if (booleanKeyword(schema, "uniqueItems")) {
             errors.forbidden(
                     path.child("uniqueItems"),
                     "uniqueItems cannot be set to true since the runtime complexity becomes quadratic");
@@ -109,7 +109,7 @@ final class SchemaRules {
         validateAdditionalProperties(path.child("additionalProperties"), schema, context);
         for (Map.Entry<String, JsonNode> property : schema.path("properties").properties()) {
             Context below = context;
-            if ((root || flag(schema, EXTENSION_PREFIX + "embedded-resource"))
+            if ((root || booleanKeyword(schema, EXTENSION_PREFIX + "embedded-resource"))
                     && META_FIELDS.contains(property.getKey())) {
                 below = new Context(
                         root ? "in top-level " + property.getKey() : context.defaultsForbiddenReason(), true);
@@ -141,14 +141,14 @@ final class SchemaRules {
     }
 
     private void validateKeywords(FieldPath path, JsonNode schema, Context context) {
-        String type = text(schema, "type");
+        String type = stringKeyword(schema, "type");
         if (!type.isEmpty() && !TYPES.contains(type)) {
             errors.notSupported(path.child("type"), type, TYPES);
         }
         if (!isEmptyDefault(schema.path("default")) && context.defaultsForbiddenReason() != null) {
             errors.forbidden(path.child("default"), "must not be set " + context.defaultsForbiddenReason());
         }
-        if (!text(schema, "id").isEmpty()) {
+        if (!stringKeyword(schema, "id").isEmpty()) {
             errors.forbidden(path.child("id"), "id is not supported");
         }
         for (String keyword : List.of("additionalItems", "patternProperties", "definitions", "dependencies", "$ref")) {
@@ -188,7 +188,7 @@ final class SchemaRules {
     }
 
     private void validateMapType(FieldPath path, JsonNode schema) {
-        String mapType = text(schema, EXTENSION_PREFIX + "map-type");
+        String mapType = stringKeyword(schema, EXTENSION_PREFIX + "map-type");
         if (!schema.has(EXTENSION_PREFIX + "map-type")
                 || schema.path(EXTENSION_PREFIX + "map-type").isNull()) {
             return;
@@ -200,7 +200,7 @@ final class SchemaRules {
     }
 
     private void validateListType(FieldPath path, JsonNode schema) {
-        String listType = text(schema, EXTENSION_PREFIX + "list-type");
+        String listType = stringKeyword(schema, EXTENSION_PREFIX + "list-type");
         boolean exists = schema.has(EXTENSION_PREFIX + "list-type")
                 && !schema.path(EXTENSION_PREFIX + "list-type").isNull();
         JsonNode items = schema.path("items");
@@ -210,13 +210,13 @@ final class SchemaRules {
             String must = "must be atomic as item of a list with x-kubernetes-list-type=set";
             JsonNode itemListType = items.path(EXTENSION_PREFIX + "list-type");
             JsonNode badValue = itemListType.isMissingNode() ? Json.object().nullNode() : itemListType;
-            if (text(items, "type").equals("array")
+            if (stringKeyword(items, "type").equals("array")
                     && itemListType.isString()
                     && !itemListType.stringValue().equals("atomic")) {
                 errors.invalid(path.child("items", EXTENSION_PREFIX + "list-type"), badValue, must);
             }
-            if (text(items, "type").equals("object")
-                    && !text(items, EXTENSION_PREFIX + "map-type").equals("atomic")) {
+            if (stringKeyword(items, "type").equals("object")
+                    && !stringKeyword(items, EXTENSION_PREFIX + "map-type").equals("atomic")) {
                 errors.invalid(path.child("items", EXTENSION_PREFIX + "map-type"), badValue, must);
             }
         }
@@ -234,7 +234,7 @@ final class SchemaRules {
     }
 
     private boolean requireType(FieldPath path, JsonNode schema, String type, String must) {
-        String actual = text(schema, "type");
+        String actual = stringKeyword(schema, "type");
         if (actual.isEmpty()) {
             errors.required(path.child("type"), must);
         } else if (!actual.equals(type)) {
@@ -244,7 +244,7 @@ final class SchemaRules {
     }
 
     private void validateListMap(FieldPath path, JsonNode schema) {
-        String listType = text(schema, EXTENSION_PREFIX + "list-type");
+        String listType = stringKeyword(schema, EXTENSION_PREFIX + "list-type");
         JsonNode items = schema.path("items");
         JsonNode keys = schema.path(EXTENSION_PREFIX + "list-map-keys");
         if (listType.equals("map")) {
@@ -258,10 +258,10 @@ final class SchemaRules {
             } else if (items.isArray()) {
                 errors.invalid(
                         path.child("items"), items, "must only have a single schema if x-kubernetes-list-type is map");
-            } else if (!text(items, "type").equals("object")) {
+            } else if (!stringKeyword(items, "type").equals("object")) {
                 errors.invalid(
                         path.child("items", "type"),
-                        text(items, "type"),
+                        stringKeyword(items, "type"),
                         "must be object if parent array's x-kubernetes-list-type is map");
             } else {
                 validateKeys(path, keys, items);
@@ -270,7 +270,7 @@ final class SchemaRules {
         if (!items.isObject() || !(listType.equals("map") || listType.equals("set"))) {
             return;
         }
-        if (flag(items, "nullable")) {
+        if (booleanKeyword(items, "nullable")) {
             errors.forbidden(
                     path.child("items", "nullable"), "cannot be nullable when x-kubernetes-list-type is " + listType);
         }
@@ -284,7 +284,7 @@ final class SchemaRules {
         for (JsonNode key : keys) {
             String name = key.asString("");
             JsonNode property = items.path("properties").path(name);
-            String type = text(property, "type");
+            String type = stringKeyword(property, "type");
             if (!property.isObject()) {
                 errors.invalid(
                         path.child(EXTENSION_PREFIX + "list-map-keys"),
@@ -293,7 +293,7 @@ final class SchemaRules {
             } else if (type.equals("array") || type.equals("object")) {
                 errors.invalid(
                         path.child("items", "properties").key(name).child("type"),
-                        text(items, "type"),
+                        stringKeyword(items, "type"),
                         "must be a scalar type if parent array's x-kubernetes-list-type is map");
             }
             if (!seen.add(name)) {
@@ -317,7 +317,7 @@ final class SchemaRules {
                         path.key(name).child("default"),
                         "this property is in x-kubernetes-list-map-keys, so it must have a default or be a required property");
             }
-            if (flag(property, "nullable")) {
+            if (booleanKeyword(property, "nullable")) {
                 errors.forbidden(
                         path.key(name).child("nullable"),
                         "this property is in x-kubernetes-list-map-keys, so it cannot be nullable");
@@ -332,8 +332,8 @@ final class SchemaRules {
     }
 
     private void validateRule(FieldPath path, JsonNode rule, JsonNode schema) {
-        String text = text(rule, "rule").strip();
-        String message = text(rule, "message");
+        String text = stringKeyword(rule, "rule").strip();
+        String message = stringKeyword(rule, "message");
         if (text.isEmpty()) {
             errors.required(path.child("rule"), "rule is not specified");
         } else if (!message.isEmpty() && message.isBlank()) {
@@ -343,7 +343,7 @@ final class SchemaRules {
         } else if (hasLineBreak(text) && message.isBlank()) {
             errors.required(path.child("message"), "message must be specified if rule contains line breaks");
         }
-        String expression = text(rule, "messageExpression");
+        String expression = stringKeyword(rule, "messageExpression");
         if (!expression.isEmpty() && expression.isBlank()) {
             errors.required(path.child("messageExpression"), "messageExpression must be non-empty if specified");
         }
@@ -351,7 +351,7 @@ final class SchemaRules {
         if (reason.isString() && !REASONS.contains(reason.stringValue())) {
             errors.notSupported(path.child("reason"), reason, REASONS);
         }
-        String fieldPath = text(rule, "fieldPath");
+        String fieldPath = stringKeyword(rule, "fieldPath");
         if (!fieldPath.isEmpty() && fieldPath.isBlank()) {
             errors.invalid(path.child("fieldPath"), fieldPath, "must be non-empty if specified");
         }
@@ -378,11 +378,11 @@ final class SchemaRules {
         return value.isMissingNode() || value.isNull();
     }
 
-    private static String text(JsonNode schema, String keyword) {
+    private static String stringKeyword(JsonNode schema, String keyword) {
         return schema.path(keyword).asString("");
     }
 
-    private static boolean flag(JsonNode schema, String keyword) {
+    private static boolean booleanKeyword(JsonNode schema, String keyword) {
         return schema.path(keyword).asBoolean(false);
     }
 }

@@ -82,7 +82,7 @@ final class StructuralRules {
     }
 
     private void validateStructure(JsonNode schema, Level level, FieldPath path) {
-        String type = text(schema, "type");
+        String type = stringKeyword(schema, "type");
         if (type.equals("array") && !schema.path("items").isObject()) {
             errors.required(path.child("items"), "must be specified");
         }
@@ -101,9 +101,9 @@ final class StructuralRules {
         if (additional.isObject()) {
             validateStructure(additional, Level.FIELD, path.child("additionalProperties"));
         }
-        boolean embedded = flag(schema, EXTENSION_PREFIX + "embedded-resource");
-        boolean preserves = flag(schema, EXTENSION_PREFIX + "preserve-unknown-fields");
-        boolean intOrString = flag(schema, EXTENSION_PREFIX + "int-or-string");
+        boolean embedded = booleanKeyword(schema, EXTENSION_PREFIX + "embedded-resource");
+        boolean preserves = booleanKeyword(schema, EXTENSION_PREFIX + "preserve-unknown-fields");
+        boolean intOrString = booleanKeyword(schema, EXTENSION_PREFIX + "int-or-string");
         if (intOrString && preserves) {
             errors.invalid(
                     path.child(EXTENSION_PREFIX + "preserve-unknown-fields"),
@@ -148,16 +148,18 @@ final class StructuralRules {
         boolean object = level == Level.ROOT || embedded;
         for (String name : List.of("kind", "apiVersion")) {
             JsonNode property = properties.path(name);
-            if (object && property.isObject() && !text(property, "type").equals("string")) {
-                errors.invalid(path.key(name).child("type"), text(property, "type"), "must be string");
+            if (object
+                    && property.isObject()
+                    && !stringKeyword(property, "type").equals("string")) {
+                errors.invalid(path.key(name).child("type"), stringKeyword(property, "type"), "must be string");
             }
         }
         if (!(properties.path("metadata") instanceof ObjectNode metadata)) {
             return;
         }
         FieldPath at = path.key("metadata");
-        if (object && !text(metadata, "type").equals("object")) {
-            errors.invalid(at.child("type"), text(metadata, "type"), "must be object");
+        if (object && !stringKeyword(metadata, "type").equals("object")) {
+            errors.invalid(at.child("type"), stringKeyword(metadata, "type"), "must be object");
         }
         if (level == Level.ROOT && restrictsMoreThanNames(metadata)) {
             errors.forbidden(
@@ -205,7 +207,7 @@ final class StructuralRules {
         if (schema.path("not").isObject()) {
             validateCondition(schema.path("not"), path.child("not"), false);
         }
-        String pattern = text(schema, "pattern");
+        String pattern = stringKeyword(schema, "pattern");
         String problem = pattern.isEmpty() ? null : TextPattern.problem(pattern);
         if (problem != null) {
             errors.invalid(path.child("pattern"), pattern, "must be a valid regular expression, but isn't: " + problem);
@@ -228,7 +230,7 @@ final class StructuralRules {
             validateCondition(property.getValue(), path.child("properties").key(property.getKey()), false);
         }
         for (String empty : List.of("type", "title", "description")) {
-            if (!text(condition, empty).isEmpty()) {
+            if (!stringKeyword(condition, empty).isEmpty()) {
                 errors.forbidden(path.child(empty), "must be empty to be structural");
             }
         }
@@ -248,7 +250,7 @@ final class StructuralRules {
                 EXTENSION_PREFIX + "preserve-unknown-fields",
                 EXTENSION_PREFIX + "embedded-resource",
                 EXTENSION_PREFIX + "int-or-string")) {
-            if (flag(condition, flag)) {
+            if (booleanKeyword(condition, flag)) {
                 errors.forbidden(path.child(flag), "must be false to be structural");
             }
         }
@@ -296,11 +298,11 @@ final class StructuralRules {
         }
     }
 
-    private static String text(JsonNode schema, String keyword) {
+    private static String stringKeyword(JsonNode schema, String keyword) {
         return schema.path(keyword).asString("");
     }
 
-    private static boolean flag(JsonNode schema, String keyword) {
+    private static boolean booleanKeyword(JsonNode schema, String keyword) {
         return schema.path(keyword).asBoolean(false);
     }
 }

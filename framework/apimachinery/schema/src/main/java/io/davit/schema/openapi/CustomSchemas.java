@@ -22,7 +22,7 @@ public final class CustomSchemas {
 
     /** Returns the schema for {@code components.schemas} of an OpenAPI v3 document. */
     public static ObjectNode v3(Schema schema, GroupVersionKind kind) {
-        return kind(new OpenApiRewriter(false).rewriteRoot(schema.source()), kind);
+        return addGroupVersionKind(new OpenApiRewriter(false).rewriteRoot(schema.source()), kind);
     }
 
     /** Returns the schema for {@code definitions} of the OpenAPI v2 document. */
@@ -30,10 +30,10 @@ public final class CustomSchemas {
         ObjectNode object = schema.preservesUnknownFields()
                 ? Json.object().put("type", "object")
                 : new OpenApiRewriter(true).rewriteRoot(schema.source());
-        return kind(object, kind);
+        return addGroupVersionKind(object, kind);
     }
 
-    private static ObjectNode kind(ObjectNode object, GroupVersionKind kind) {
+    private static ObjectNode addGroupVersionKind(ObjectNode object, GroupVersionKind kind) {
         object.putArray("x-kubernetes-group-version-kind")
                 .addObject()
                 .put("group", kind.group())

@@ -126,12 +126,12 @@ class CrdRulesTest {
 
     /** Whatever stands in a definition, there is an answer. */
     @Test
-    void handlesRandomCrds() {
+    void validatesRandomCrdsWithoutThrowing() {
         Random random = new Random(23);
         for (int i = 0; i < 5_000; i++) {
             ObjectNode crd = crd("{'metadata':{'name':'x'}}");
-            crd.set("spec", generate(random, 7));
-            crd.set("status", generate(random, 3));
+            crd.set("spec", randomJson(random, 7));
+            crd.set("status", randomJson(random, 3));
             CrdRules.applyDefaults(crd);
             CrdRules.recordStorageVersion(crd);
             assertThat(CrdRules.validateCreate(crd, RuleChecker.NONE)).isNotEmpty();
@@ -179,7 +179,7 @@ class CrdRulesTest {
         "storedVersions",
     };
 
-    private static JsonNode generate(Random random, int depth) {
+    private static JsonNode randomJson(Random random, int depth) {
         String[] words = {
             "object", "array", "string", "map", "set", "None", "Webhook", ".a.b", "v1", "(", "", "Cluster", "['a"
         };
@@ -192,11 +192,11 @@ class CrdRulesTest {
                         .put("x", words[random.nextInt(words.length)])
                         .path("x");
             case 3:
-                return Json.array().add(generate(random, depth - 1)).add(generate(random, depth - 1));
+                return Json.array().add(randomJson(random, depth - 1)).add(randomJson(random, depth - 1));
             default:
                 ObjectNode map = Json.object();
                 for (int n = random.nextInt(8); n >= 0; n--) {
-                    map.set(NAMES[random.nextInt(NAMES.length)], generate(random, depth - 1));
+                    map.set(NAMES[random.nextInt(NAMES.length)], randomJson(random, depth - 1));
                 }
                 return map;
         }

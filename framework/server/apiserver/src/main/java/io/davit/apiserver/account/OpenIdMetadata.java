@@ -49,11 +49,11 @@ public final class OpenIdMetadata {
         negotiation.checkPath(List.of(type));
         byte[] body = keys
                 ? tokenIssuer.publicKeySet().toString().getBytes(StandardCharsets.UTF_8)
-                : Json.bytes(configuration(serverAddress));
+                : Json.bytes(discoveryDocument(serverAddress));
         return DocumentResponse.of(200, type, body);
     }
 
-    private static ObjectNode configuration(String serverAddress) {
+    private static ObjectNode discoveryDocument(String serverAddress) {
         ObjectNode document = Json.object()
                 .put("issuer", ServiceAccountTokenIssuer.ISSUER)
                 .put("jwks_uri", "https://" + serverAddress + JWKS_PATH);

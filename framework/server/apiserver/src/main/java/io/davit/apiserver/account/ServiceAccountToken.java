@@ -34,7 +34,7 @@ public record ServiceAccountToken(
     private static final List<String> BINDABLE_KINDS = List.of("pod", "secret", "node");
 
     /** Builds the claims of a new token. */
-    static ObjectNode claims(TokenGrant grant, String issuer, String id) {
+    static ObjectNode buildClaims(TokenGrant grant, String issuer, String id) {
         long issued = grant.issuedAt().getEpochSecond();
         ObjectNode claims = Json.object();
         ArrayNode audiences = claims.putArray("aud");

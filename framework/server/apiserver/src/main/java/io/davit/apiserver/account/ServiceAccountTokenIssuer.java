@@ -76,7 +76,7 @@ public final class ServiceAccountTokenIssuer implements TokenGrant.Issuer {
         JWSHeader header = new JWSHeader.Builder(JWSAlgorithm.RS256)
                 .keyID(publicKeySet(AccountKeys.publicOf(signing)).getKeyID())
                 .build();
-        ObjectNode claims = ServiceAccountToken.claims(grant, ISSUER, grant.id());
+        ObjectNode claims = ServiceAccountToken.buildClaims(grant, ISSUER, grant.id());
         JWSObject token = new JWSObject(header, new Payload(Json.text(claims)));
         try {
             token.sign(new RSASSASigner(signing));
@@ -111,14 +111,14 @@ public final class ServiceAccountTokenIssuer implements TokenGrant.Issuer {
      */
     public @Nullable Caller authenticate(
             ServiceAccountToken token, Collection<String> audiences, Consumer<String> rejections) {
-        Optional<String> rejection = rejection(token, audiences, clock.instant());
+        Optional<String> rejection = rejectionReason(token, audiences, clock.instant());
         if (rejection.isPresent()) {
             rejections.accept(rejection.get());
             return null;
         }
         Caller account =
                 Caller.serviceAccount(token.namespace(), token.account().name());
-        return new Caller(account.name(), token.account().uid(), account.groups(), extra(token));
+        return new Caller(account.name(), token.account().uid(), account.groups(), userExtra(token));
     }
 
     /** Returns the public keys as a JWK set, for external token verification. */
@@ -141,10 +141,10 @@ public final class ServiceAccountTokenIssuer implements TokenGrant.Issuer {
         }
     }
 
-    private Optional<String> rejection(ServiceAccountToken token, Collection<String> audiences, Instant now) {
+    private Optional<String> rejectionReason(ServiceAccountToken token, Collection<String> audiences, Instant now) {
         if (token.audiences().stream().noneMatch(audiences::contains)) {
             return Optional.of("token audiences %s is invalid for the target audiences %s"
-                    .formatted(quote(token.audiences()), quote(audiences)));
+                    .formatted(formatAudiences(token.audiences()), formatAudiences(audiences)));
         }
         if (!now.isAfter(token.notBefore().minus(LEEWAY))) {
             return Optional.of("service account token is not valid yet");
@@ -157,7 +157,7 @@ public final class ServiceAccountTokenIssuer implements TokenGrant.Issuer {
 
     private Optional<String> accountRejection(ServiceAccountToken token, Instant now) {
         BoundObject account = token.account();
-        Lifetime lifetime = lifetime("serviceaccounts", token.namespace(), account);
+        Lifetime lifetime = findLifetime("serviceaccounts", token.namespace(), account);
         if (lifetime == null) {
             return Optional.of("serviceaccounts " + Json.quote(account.name()) + " not found");
         }
@@ -178,8 +178,8 @@ public final class ServiceAccountTokenIssuer implements TokenGrant.Issuer {
                 continue; // A pod's node is named for information only.
             }
             String claimed = bound.getValue().uid();
-            Lifetime lifetime =
-                    lifetime(RESOURCES_BY_KIND.getOrDefault(kind, ""), node ? "" : token.namespace(), bound.getValue());
+            Lifetime lifetime = findLifetime(
+                    RESOURCES_BY_KIND.getOrDefault(kind, ""), node ? "" : token.namespace(), bound.getValue());
             if (lifetime != null && !lifetime.uid().equals(claimed)) {
                 return Optional.of("%s UID (%s) does not match service account %s ref claim (%s)"
                         .formatted(kind, lifetime.uid(), kind, claimed));
@@ -191,16 +191,16 @@ public final class ServiceAccountTokenIssuer implements TokenGrant.Issuer {
         return Optional.empty();
     }
 
-    private @Nullable Lifetime lifetime(String resource, String namespace, BoundObject object) {
+    private @Nullable Lifetime findLifetime(String resource, String namespace, BoundObject object) {
         CachedObject cached = catalog.get(new GroupVersionResource("", "v1", resource), namespace, object.name());
-        return cached == null ? null : cached.read(LIFETIME_READER);
+        return cached == null ? null : cached.readMemoized(LIFETIME_READER);
     }
 
-    private static String quote(Collection<String> audiences) {
+    private static String formatAudiences(Collection<String> audiences) {
         return audiences.stream().map(Json::quote).collect(Collectors.joining(" ", "[", "]"));
     }
 
-    private static Map<String, List<String>> extra(ServiceAccountToken token) {
+    private static Map<String, List<String>> userExtra(ServiceAccountToken token) {
         Map<String, List<String>> extra = new TreeMap<>();
         extra.put(EXTRA_PREFIX + "credential-id", List.of("JTI=" + token.id()));
         for (String kind : List.of("pod", "node")) {

@@ -31,9 +31,10 @@ final class PodPluginConfigReader {
         Section defaults = configuration.section("defaults");
         Map<String, String> labels = new HashMap<>();
         for (String mode : List.of("enforce", "audit", "warn")) {
-            labels.put(NamespacePolicy.PREFIX + mode, readValidated(defaults, mode, "privileged"));
+            labels.put(NamespacePolicy.LABEL_PREFIX + mode, readValidated(defaults, mode, "privileged"));
             labels.put(
-                    NamespacePolicy.PREFIX + mode + "-version", readValidated(defaults, mode + "-version", "latest"));
+                    NamespacePolicy.LABEL_PREFIX + mode + "-version",
+                    readValidated(defaults, mode + "-version", "latest"));
         }
         defaults.end();
         Section exemptions = configuration.section("exemptions");
@@ -52,7 +53,7 @@ final class PodPluginConfigReader {
         if (configured.isEmpty()) {
             return defaultValue;
         }
-        boolean invalid = !NamespacePolicy.of(Map.of(NamespacePolicy.PREFIX + name, configured))
+        boolean invalid = !NamespacePolicy.of(Map.of(NamespacePolicy.LABEL_PREFIX + name, configured))
                 .errors()
                 .isEmpty();
         if (invalid) {

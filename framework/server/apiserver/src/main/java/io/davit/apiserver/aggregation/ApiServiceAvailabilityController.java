@@ -48,7 +48,7 @@ public final class ApiServiceAvailabilityController implements AutoCloseable {
 
     private static final String OPENAPI_V3_PATH = "/openapi/v3";
     private static final String OPENAPI_V2_PATH = "/openapi/v2";
-    private static final String AVAILABLE = "Available";
+    private static final String AVAILABLE_CONDITION = "Available";
 
     /** The label of the APIServices that this server creates for its own groups. */
     private static final String AUTOMANAGED_LABEL = "kube-aggregator.kubernetes.io/automanaged";
@@ -202,9 +202,9 @@ public final class ApiServiceAvailabilityController implements AutoCloseable {
         if (problem != null) {
             return extension.withFailure(problem, clock.instant());
         }
-        String url = url(server);
+        String url = urlOf(server);
         try {
-            JsonNode resources = get(server, server.path());
+            JsonNode resources = fetchJson(server, server.path());
             String document = fetchOpenApiV3Url(server);
             // the OpenAPI v2 document is large, so it is refetched only when something else has changed
             boolean same = !extension.isUnavailable()
@@ -218,14 +218,14 @@ public final class ApiServiceAvailabilityController implements AutoCloseable {
         }
     }
 
-    private static String url(ExtensionServer server) {
+    private static String urlOf(ExtensionServer server) {
         return "https://" + server.service().host() + ":" + server.service().port() + server.path();
     }
 
     /** Older servers have no OpenAPI v3 documents. */
     private String fetchOpenApiV3Url(ExtensionServer server) {
         try {
-            return get(server, OPENAPI_V3_PATH)
+            return fetchJson(server, OPENAPI_V3_PATH)
                     .path("paths")
                     .path(server.path().substring(1))
                     .path("serverRelativeURL")
@@ -239,7 +239,7 @@ public final class ApiServiceAvailabilityController implements AutoCloseable {
     /** Extracts this version's part of the server's OpenAPI v2 document. */
     private JsonNode openApiV2(ExtensionServer server) {
         try {
-            JsonNode document = get(server, OPENAPI_V2_PATH);
+            JsonNode document = fetchJson(server, OPENAPI_V2_PATH);
             ObjectNode filtered = Json.object();
             ObjectNode paths = filtered.putObject("paths");
             document.path("paths").properties().stream()
@@ -252,15 +252,15 @@ public final class ApiServiceAvailabilityController implements AutoCloseable {
         }
     }
 
-    private JsonNode get(ExtensionServer server, String path) {
+    private JsonNode fetchJson(ExtensionServer server, String path) {
         try {
             byte[] body = client.send(
                             server, AGGREGATOR_USER, ExtensionClient.Request.get(path), (response, content) -> {
                                 int code = response.status().code();
                                 if (code != 200) {
                                     // an unread body is never released
-                                    return content.then(Mono.error(
-                                            new WebhookCallException("bad status from " + url(server) + ": " + code)));
+                                    return content.then(Mono.error(new WebhookCallException(
+                                            "bad status from " + urlOf(server) + ": " + code)));
                                 }
                                 return content.aggregate().asByteArray();
                             })
@@ -303,7 +303,7 @@ public final class ApiServiceAvailabilityController implements AutoCloseable {
                         ObjectNode updated = object.deepCopy();
                         Conditions.set(
                                 updated,
-                                AVAILABLE,
+                                AVAILABLE_CONDITION,
                                 availability.available(),
                                 availability.reason(),
                                 availability.message(),
@@ -319,9 +319,9 @@ public final class ApiServiceAvailabilityController implements AutoCloseable {
     }
 
     private static Availability reportedAvailability(ObjectNode apiService) {
-        JsonNode condition = Conditions.find(apiService, AVAILABLE);
+        JsonNode condition = Conditions.find(apiService, AVAILABLE_CONDITION);
         return new Availability(
-                Conditions.isTrue(apiService, AVAILABLE),
+                Conditions.isTrue(apiService, AVAILABLE_CONDITION),
                 condition.path("reason").asString(""),
                 condition.path("message").asString(""));
     }

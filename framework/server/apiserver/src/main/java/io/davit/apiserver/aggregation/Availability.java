@@ -23,9 +23,9 @@ record Availability(boolean available, String reason, String message) {
     }
 
     /** Checks the Service without calling it. Returns null if there is no problem. */
-    static @Nullable Availability checkService(Catalog catalog, WebhookEndpoint.Service desired) {
-        String name = "service/" + desired.name() + " in " + Json.quote(desired.namespace());
-        CachedObject service = catalog.get(SERVICES, desired.namespace(), desired.name());
+    static @Nullable Availability checkService(Catalog catalog, WebhookEndpoint.Service serviceRef) {
+        String name = "service/" + serviceRef.name() + " in " + Json.quote(serviceRef.namespace());
+        CachedObject service = catalog.get(SERVICES, serviceRef.namespace(), serviceRef.name());
         if (service == null) {
             return unavailable("ServiceNotFound", name + " is not present");
         }
@@ -34,13 +34,14 @@ record Availability(boolean available, String reason, String message) {
             return null;
         }
         JsonNode port = spec.path("ports").values().stream()
-                .filter(each -> each.path("port").asInt(0) == desired.port())
+                .filter(each -> each.path("port").asInt(0) == serviceRef.port())
                 .findFirst()
                 .orElse(null);
         if (port == null) {
-            return unavailable("ServicePortError", name + " is not listening on port " + desired.port());
+            return unavailable("ServicePortError", name + " is not listening on port " + serviceRef.port());
         }
-        List<ObjectNode> slices = ServiceResolver.slices(catalog, desired.namespace(), desired.name());
+        List<ObjectNode> slices =
+                ServiceResolver.listEndpointSlices(catalog, serviceRef.namespace(), serviceRef.name());
         if (slices.isEmpty()) {
             return unavailable("EndpointsNotFound", "cannot find endpointslices for " + name);
         }

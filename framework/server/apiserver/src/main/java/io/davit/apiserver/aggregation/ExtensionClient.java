@@ -126,8 +126,8 @@ public final class ExtensionClient implements AutoCloseable {
             Caller user,
             Request request,
             BiFunction<HttpClientResponse, ByteBufFlux, Publisher<T>> reader) {
-        InetSocketAddress address = services.of(server.service());
-        HttpClient client = client(server)
+        InetSocketAddress address = services.resolveService(server.service());
+        HttpClient client = clientFor(server)
                 .remoteAddress(() -> address)
                 .headers(headers -> setHeaders(headers, server, user, request));
         return client.request(HttpMethod.valueOf(request.method()))
@@ -154,7 +154,7 @@ public final class ExtensionClient implements AutoCloseable {
      * @throws WebhookCallException as for {@link #send}
      */
     public Mono<Tunnel.Rejection> upgrade(ExtensionServer server, Caller user, Request request, Channel client) {
-        InetSocketAddress address = services.of(server.service());
+        InetSocketAddress address = services.resolveService(server.service());
         HttpRequest proxied = new DefaultFullHttpRequest(
                 HttpVersion.HTTP_1_1, HttpMethod.valueOf(request.method()), request.target());
         setHeaders(proxied.headers(), server, user, request);
@@ -162,9 +162,9 @@ public final class ExtensionClient implements AutoCloseable {
                 .set(HttpHeaderNames.CONNECTION, HttpHeaderValues.UPGRADE)
                 .set(HttpHeaderNames.UPGRADE, request.headers().get(HttpHeaderNames.UPGRADE))
                 .set(HttpHeaderNames.CONTENT_LENGTH, 0);
-        SslContext tls = ServiceTls.context(sslContext(server, proxy.client()));
+        SslContext tls = ServiceTls.createContext(sslContext(server, proxy.client()));
         String host = server.service().host();
-        return Tunnel.open(address, allocator -> ServiceTls.handler(tls, allocator, host), proxied, client)
+        return Tunnel.open(address, allocator -> ServiceTls.createHandler(tls, allocator, host), proxied, client)
                 .onErrorMap(failure ->
                         new WebhookCallException(ConnectionFailures.describe(Exceptions.unwrap(failure), address)));
     }
@@ -194,17 +194,18 @@ public final class ExtensionClient implements AutoCloseable {
         trustedProxies.groupHeaders().stream().limit(1).forEach(header -> headers.set(header, user.groups()));
         trustedProxies.extraPrefixes().stream()
                 .limit(1)
-                .forEach(prefix -> user.extra().forEach((key, values) -> headers.set(prefix + escape(key), values)));
+                .forEach(prefix ->
+                        user.extra().forEach((key, values) -> headers.set(prefix + escapeExtraKey(key), values)));
     }
 
     /** Escapes the characters of an extra key that are not allowed in header names. */
-    private static String escape(String key) {
+    private static String escapeExtraKey(String key) {
         return URLEncoder.encode(key, StandardCharsets.UTF_8)
                 .replace("+", "%20")
                 .replace("*", "%2A");
     }
 
-    private HttpClient client(ExtensionServer server) {
+    private HttpClient clientFor(ExtensionServer server) {
         Credential credential = proxy.client();
         ClientKey desired = new ClientKey(server, credential.certificate());
         HttpClient cached = clients.get(desired);

@@ -36,9 +36,9 @@ record ExtensionServerState(
         return availability != null && !availability.available();
     }
 
-    ExtensionServerState withSuccess(JsonNode resources, String document, JsonNode defined, Instant now) {
+    ExtensionServerState withSuccess(JsonNode resources, String document, JsonNode newOpenApiV2, Instant now) {
         return new ExtensionServerState(
-                server, Availability.PASSED, resources, document, defined, 0, now.plus(MAX_BACKOFF));
+                server, Availability.PASSED, resources, document, newOpenApiV2, 0, now.plus(MAX_BACKOFF));
     }
 
     /** Records a failed probe. The resources are retained, and discovery reports them as stale. */

@@ -21,44 +21,44 @@ final class ResourceList {
         for (JsonNode each : list.path("resources")) {
             String name = each.path("name").asString("");
             if (!name.isEmpty() && !name.contains("/")) {
-                found.put(name, resource(version, name, each));
+                found.put(name, readResource(version, name, each));
             }
         }
         for (JsonNode each : list.path("resources")) {
             String[] parts = each.path("name").asString("").split("/", 2);
             ResourceDefinition.Builder resource = found.get(parts[0]);
             if (parts.length == 2 && resource != null) {
-                resource.subresource(new Subresource(parts[1], kind(version, each), true, verbs(each)));
+                resource.subresource(new Subresource(parts[1], readKind(version, each), true, readVerbs(each)));
             }
         }
         return found.values().stream().map(ResourceDefinition.Builder::build).toList();
     }
 
-    private static ResourceDefinition.Builder resource(GroupVersion version, String name, JsonNode each) {
-        return ResourceDefinition.builder(kind(version, each), name)
-                .singular(each.path("singularName").asString(""))
-                .shortNames(strings(each.path("shortNames")))
-                .categories(strings(each.path("categories")))
-                .namespaced(each.path("namespaced").asBoolean(false))
-                .verbs(verbs(each))
-                .custom(true);
+    private static ResourceDefinition.Builder readResource(GroupVersion version, String name, JsonNode apiResource) {
+        return ResourceDefinition.builder(readKind(version, apiResource), name)
+                .singular(apiResource.path("singularName").asString(""))
+                .shortNames(toStrings(apiResource.path("shortNames")))
+                .categories(toStrings(apiResource.path("categories")))
+                .namespaced(apiResource.path("namespaced").asBoolean(false))
+                .verbs(readVerbs(apiResource))
+                .customResource(true);
     }
 
     /** A subresource's kind may belong to another group. */
-    private static GroupVersionKind kind(GroupVersion version, JsonNode each) {
-        String of = each.path("version").asString("");
+    private static GroupVersionKind readKind(GroupVersion version, JsonNode apiResource) {
+        String of = apiResource.path("version").asString("");
         GroupVersion resourceGroupVersion =
-                of.isEmpty() || !each.path("name").asString("").contains("/")
+                of.isEmpty() || !apiResource.path("name").asString("").contains("/")
                         ? version
-                        : new GroupVersion(each.path("group").asString(""), of);
-        return resourceGroupVersion.kind(each.path("kind").asString(""));
+                        : new GroupVersion(apiResource.path("group").asString(""), of);
+        return resourceGroupVersion.kind(apiResource.path("kind").asString(""));
     }
 
-    private static Set<String> verbs(JsonNode each) {
-        return Set.copyOf(strings(each.path("verbs")));
+    private static Set<String> readVerbs(JsonNode apiResource) {
+        return Set.copyOf(toStrings(apiResource.path("verbs")));
     }
 
-    private static List<String> strings(JsonNode list) {
+    private static List<String> toStrings(JsonNode list) {
         List<String> texts = new ArrayList<>();
         list.forEach(each -> texts.add(each.asString("")));
         return texts;

@@ -46,11 +46,11 @@ public final class Audit implements AutoCloseable {
         List<BufferedBackend> backends = new ArrayList<>();
         AuditOptions.Log log = options.log();
         if (log != null) {
-            backends.add(log.isStandardOutput() ? LogBackend.ofStandardOutput() : LogBackend.of(log, clock));
+            backends.add(log.isStandardOutput() ? LogBackend.ofStandardOutput() : LogBackend.create(log, clock));
         }
         WebhookTarget webhook = options.webhook();
         if (webhook != null) {
-            backends.add(WebhookBackend.of(webhook));
+            backends.add(WebhookBackend.create(webhook));
         }
         return new Audit(options.policy(), backends, clock);
     }
@@ -77,7 +77,7 @@ public final class Audit implements AutoCloseable {
         if (this == NONE) {
             return AuditContext.NONE;
         }
-        RequestAuditConfig config = SensitiveRequests.capLevel(policy.of(user, request), request);
+        RequestAuditConfig config = SensitiveRequests.capLevel(policy.evaluate(user, request), request);
         AuditMetrics.LEVELS.withLabels(config.level().toString()).increment();
         if (config.level() == AuditLevel.NONE) {
             return AuditContext.NONE;
@@ -94,7 +94,7 @@ public final class Audit implements AutoCloseable {
 
     private void write(AuditEvent event) {
         AuditMetrics.EVENTS.withLabels().increment();
-        backends.forEach(backend -> backend.add(event));
+        backends.forEach(backend -> backend.enqueue(event));
     }
 
     /**

@@ -31,12 +31,12 @@ public final class AuditContext {
     private final Consumer<AuditEvent> sink;
     private final Runnable onComplete;
     private final Map<String, String> annotations = new ConcurrentHashMap<>();
-    private volatile @Nullable Caller impersonated;
+    private volatile @Nullable Caller impersonatedUser;
     private volatile @Nullable ObjectNode status;
     private volatile @Nullable AuditBody requestBody;
-    private volatile @Nullable AuditBody response;
-    private volatile boolean started;
-    private volatile boolean failed;
+    private volatile @Nullable AuditBody responseBody;
+    private volatile boolean responseStarted;
+    private volatile boolean panicked;
     private volatile boolean finished;
 
     private AuditContext() {
@@ -75,7 +75,7 @@ public final class AuditContext {
     /** Records the impersonated user. */
     public void recordImpersonation(Caller other) {
         if (request != null) {
-            impersonated = other;
+            impersonatedUser = other;
         }
     }
 
@@ -102,21 +102,21 @@ public final class AuditContext {
         }
         if (tree.path("kind").asString("").equals("Status")
                 && tree.path("apiVersion").asString("").equals("v1")) {
-            status = status(tree);
+            status = extractStatus(tree);
         }
         recordResponse(new AuditBody(size, () -> tree));
     }
 
     public void recordResponse(AuditBody body) {
         if (needsResponseBody()) {
-            response = body;
+            responseBody = body;
         }
     }
 
     /** Records an unexpected server error. */
     public void recordPanic(Throwable failure) {
         if (request != null) {
-            failed = true;
+            panicked = true;
             status = emptyStatus()
                     .put("status", "Failure")
                     .put("message", "APIServer panic'd: " + failure)
@@ -127,7 +127,7 @@ public final class AuditContext {
 
     void onRequestReceived() {
         if (request != null) {
-            emit(AuditStage.RECEIVED, request.receivedAt());
+            emitEvent(AuditStage.RECEIVED, request.receivedAt());
         }
     }
 
@@ -141,10 +141,10 @@ public final class AuditContext {
 
     /** Records that the response headers of a long-running request were sent. */
     public void onResponseStarted(int code) {
-        if (request != null && !started) {
-            started = true;
+        if (request != null && !responseStarted) {
+            responseStarted = true;
             setStatusCode(code);
-            emit(AuditStage.STARTED, clock.instant());
+            emitEvent(AuditStage.STARTED, clock.instant());
         }
     }
 
@@ -158,9 +158,9 @@ public final class AuditContext {
         }
         finished = true;
         AuditContext rest = new AuditContext(request, clock, sink, onComplete);
-        rest.impersonated = impersonated;
+        rest.impersonatedUser = impersonatedUser;
         rest.status = status;
-        rest.started = started;
+        rest.responseStarted = responseStarted;
         rest.annotations.putAll(annotations);
         return rest;
     }
@@ -175,7 +175,7 @@ public final class AuditContext {
             onResponseStarted(code);
         }
         setStatusCode(code);
-        emit(failed ? AuditStage.PANIC : AuditStage.COMPLETE, clock.instant());
+        emitEvent(panicked ? AuditStage.PANIC : AuditStage.COMPLETE, clock.instant());
         onComplete.run();
     }
 
@@ -185,15 +185,15 @@ public final class AuditContext {
         status = (currentStatus == null ? emptyStatus() : currentStatus.deepCopy()).put("code", code);
     }
 
-    private void emit(AuditStage stage, Instant time) {
+    private void emitEvent(AuditStage stage, Instant time) {
         AuditEvent.Request currentRequest = request;
         if (currentRequest != null && !currentRequest.auditConfig().omitStages().contains(stage)) {
             sink.accept(new AuditEvent(
-                    currentRequest, stage, time, impersonated, status, requestBody, response, annotations));
+                    currentRequest, stage, time, impersonatedUser, status, requestBody, responseBody, annotations));
         }
     }
 
-    private static ObjectNode status(JsonNode tree) {
+    private static ObjectNode extractStatus(JsonNode tree) {
         ObjectNode words = emptyStatus();
         for (String field : STATUS_FIELDS) {
             JsonNode value = tree.path(field);

@@ -24,10 +24,10 @@ final class AuditEvent {
     private final Request request;
     private final AuditStage stage;
     private final Instant time;
-    private final @Nullable Caller impersonated;
+    private final @Nullable Caller impersonatedUser;
     private final @Nullable ObjectNode status;
     private final @Nullable AuditBody requestBody;
-    private final @Nullable AuditBody response;
+    private final @Nullable AuditBody responseBody;
     private final Map<String, String> annotations;
     private byte @Nullable [] json;
 
@@ -44,24 +44,26 @@ final class AuditEvent {
             Request request,
             AuditStage stage,
             Instant time,
-            @Nullable Caller impersonated,
+            @Nullable Caller impersonatedUser,
             @Nullable ObjectNode status,
             @Nullable AuditBody requestBody,
-            @Nullable AuditBody response,
+            @Nullable AuditBody responseBody,
             Map<String, String> annotations) {
         this.request = request;
         this.stage = stage;
         this.time = time;
-        this.impersonated = impersonated;
+        this.impersonatedUser = impersonatedUser;
         this.status = status;
         this.requestBody = requestBody;
-        this.response = response;
+        this.responseBody = responseBody;
         this.annotations = Map.copyOf(annotations);
     }
 
     /** Returns the approximate size in memory, in bytes. */
     int size() {
-        return BASE_SIZE + (requestBody == null ? 0 : requestBody.size()) + (response == null ? 0 : response.size());
+        return BASE_SIZE
+                + (requestBody == null ? 0 : requestBody.size())
+                + (responseBody == null ? 0 : responseBody.size());
     }
 
     /** Returns the event as a single line of JSON, without a line terminator. */
@@ -77,13 +79,13 @@ final class AuditEvent {
     /** Client input must not be able to kill the writer thread. */
     private byte[] serialize() {
         try {
-            return Json.bytes(toJson(read(requestBody), read(response)));
+            return Json.bytes(toJson(bodyToJson(requestBody), bodyToJson(responseBody)));
         } catch (RuntimeException | StackOverflowError e) {
             return Json.bytes(toJson(null, null));
         }
     }
 
-    private static @Nullable JsonNode read(@Nullable AuditBody auditBody) {
+    private static @Nullable JsonNode bodyToJson(@Nullable AuditBody auditBody) {
         return auditBody == null ? null : auditBody.tree().get();
     }
 
@@ -97,12 +99,12 @@ final class AuditEvent {
                 .put("stage", stage.toString())
                 .put("requestURI", request.origin().uri())
                 .put("verb", request.info().verb());
-        event.set("user", user(request.user()));
-        if (impersonated != null) {
-            event.set("impersonatedUser", user(impersonated));
+        event.set("user", userToJson(request.user()));
+        if (impersonatedUser != null) {
+            event.set("impersonatedUser", userToJson(impersonatedUser));
         }
         request.origin().sourceIps().forEach(event.withArrayProperty("sourceIPs")::add);
-        put(event, "userAgent", request.origin().userAgent());
+        putIfNotEmpty(event, "userAgent", request.origin().userAgent());
         if (request.info().resourceRequest()) {
             event.set("objectRef", objectRef(object));
         }
@@ -131,14 +133,17 @@ final class AuditEvent {
         RequestInfo info = request.info();
         JsonNode metadata = object == null ? Json.object() : object.path("metadata");
         ObjectNode reference = Json.object();
-        put(reference, "resource", info.resource());
-        put(reference, "namespace", info.namespace().isEmpty() ? text(metadata, "namespace") : info.namespace());
-        put(reference, "name", info.name().isEmpty() ? text(metadata, "name") : info.name());
-        put(reference, "uid", text(metadata, "uid"));
-        put(reference, "apiGroup", info.group());
-        put(reference, "apiVersion", info.version());
-        put(reference, "resourceVersion", text(metadata, "resourceVersion"));
-        put(reference, "subresource", info.subresource());
+        putIfNotEmpty(reference, "resource", info.resource());
+        putIfNotEmpty(
+                reference,
+                "namespace",
+                info.namespace().isEmpty() ? stringField(metadata, "namespace") : info.namespace());
+        putIfNotEmpty(reference, "name", info.name().isEmpty() ? stringField(metadata, "name") : info.name());
+        putIfNotEmpty(reference, "uid", stringField(metadata, "uid"));
+        putIfNotEmpty(reference, "apiGroup", info.group());
+        putIfNotEmpty(reference, "apiVersion", info.version());
+        putIfNotEmpty(reference, "resourceVersion", stringField(metadata, "resourceVersion"));
+        putIfNotEmpty(reference, "subresource", info.subresource());
         return reference;
     }
 
@@ -159,13 +164,13 @@ final class AuditEvent {
         }
     }
 
-    private static ObjectNode user(@Nullable Caller user) {
+    private static ObjectNode userToJson(@Nullable Caller user) {
         ObjectNode node = Json.object();
         if (user == null) {
             return node;
         }
-        put(node, "username", user.name());
-        put(node, "uid", user.uid());
+        putIfNotEmpty(node, "username", user.name());
+        putIfNotEmpty(node, "uid", user.uid());
         if (!user.groups().isEmpty()) {
             ArrayNode groups = node.putArray("groups");
             user.groups().forEach(groups::add);
@@ -177,11 +182,11 @@ final class AuditEvent {
         return node;
     }
 
-    private static String text(JsonNode node, String field) {
+    private static String stringField(JsonNode node, String field) {
         return node.path(field).asString("");
     }
 
-    private static void put(ObjectNode node, String field, String value) {
+    private static void putIfNotEmpty(ObjectNode node, String field, String value) {
         if (!value.isEmpty()) {
             node.put(field, value);
         }

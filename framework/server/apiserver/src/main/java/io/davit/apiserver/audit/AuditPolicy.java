@@ -30,7 +30,7 @@ public final class AuditPolicy {
     /**
      * @param user null for an unauthenticated request
      */
-    RequestAuditConfig of(@Nullable Caller user, RequestInfo request) {
+    RequestAuditConfig evaluate(@Nullable Caller user, RequestInfo request) {
         for (AuditRule rule : rules) {
             if (rule.matches(user, request)) {
                 return rule.auditConfig();

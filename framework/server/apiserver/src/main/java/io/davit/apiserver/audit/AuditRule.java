@@ -20,7 +20,7 @@ record AuditRule(
     /** The resources of one API group that a rule matches. */
     record Resources(String group, List<String> resources, List<String> names) {
 
-        boolean match(RequestInfo request) {
+        boolean matchesRequest(RequestInfo request) {
             if (!group.equals(request.group())) {
                 return false;
             }
@@ -58,7 +58,7 @@ record AuditRule(
         if (!resources.isEmpty() || !namespaces.isEmpty()) {
             return request.resourceRequest()
                     && (namespaces.isEmpty() || namespaces.contains(request.namespace()))
-                    && (resources.isEmpty() || resources.stream().anyMatch(each -> each.match(request)));
+                    && (resources.isEmpty() || resources.stream().anyMatch(each -> each.matchesRequest(request)));
         }
         return paths.isEmpty()
                 || (!request.resourceRequest() && paths.stream().anyMatch(each -> matchesPath(each, request.path())));

@@ -61,7 +61,7 @@ final class BufferedBackend implements AutoCloseable {
         this.thread = Thread.ofPlatform().name("audit-" + name).daemon().start(this::run);
     }
 
-    void add(AuditEvent event) {
+    void enqueue(AuditEvent event) {
         if (bufferedBytes.addAndGet(event.size()) > MAX_BYTES) {
             bufferedBytes.addAndGet(-event.size());
             recordDropped(1, "the audit buffer is full");

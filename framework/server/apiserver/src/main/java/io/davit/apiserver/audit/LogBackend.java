@@ -31,7 +31,7 @@ final class LogBackend implements BufferedBackend.Backend {
         this.sink = sink;
     }
 
-    static BufferedBackend of(AuditOptions.Log log, Clock clock) {
+    static BufferedBackend create(AuditOptions.Log log, Clock clock) {
         return buffered(RotatingLogFile.open(log, clock));
     }
 

@@ -30,7 +30,7 @@ final class RotatedLogs {
     private static final String GZIP_SUFFIX = ".gz";
     private static final String TEMP_SUFFIX = ".tmp";
 
-    private final Path log;
+    private final Path logFile;
     private final AuditOptions.Log options;
     private final Clock clock;
     private final String prefix;
@@ -40,11 +40,11 @@ final class RotatedLogs {
     private final ExecutorService executor = Executors.newSingleThreadExecutor(
             Thread.ofPlatform().name("audit-files").daemon().factory());
 
-    RotatedLogs(Path log, AuditOptions.Log options, Clock clock) {
-        this.log = log;
+    RotatedLogs(Path logFile, AuditOptions.Log options, Clock clock) {
+        this.logFile = logFile;
         this.options = options;
         this.clock = clock;
-        String name = String.valueOf(log.getFileName());
+        String name = String.valueOf(logFile.getFileName());
         int dot = name.lastIndexOf('.');
         this.prefix = (dot <= 0 ? name : name.substring(0, dot)) + "-";
         this.suffix = dot <= 0 ? "" : name.substring(dot);
@@ -58,12 +58,13 @@ final class RotatedLogs {
             now = now.plusMillis(1);
             rotated = rotatedPath(now);
         }
-        Files.move(log, rotated);
+        Files.move(logFile, rotated);
         cleanUp();
     }
 
     private Path rotatedPath(Instant time) {
-        return log.resolveSibling(prefix + TIME_FORMAT.format(LocalDateTime.ofInstant(time, ZoneOffset.UTC)) + suffix);
+        return logFile.resolveSibling(
+                prefix + TIME_FORMAT.format(LocalDateTime.ofInstant(time, ZoneOffset.UTC)) + suffix);
     }
 
     /** Deletes excess and expired files and compresses the rest, including those from earlier runs. */
@@ -85,14 +86,17 @@ final class RotatedLogs {
                     }
                 }
             } catch (IOException e) {
-                LOG.warn("failed to clean up rotated audit logs directory={} reason={}", log.getParent(), e.toString());
+                LOG.warn(
+                        "failed to clean up rotated audit logs directory={} reason={}",
+                        logFile.getParent(),
+                        e.toString());
             }
         });
     }
 
     /** Returns the rotated files, newest first. */
     private List<Path> listFiles() throws IOException {
-        try (Stream<Path> files = Files.list(log.resolveSibling("."))) {
+        try (Stream<Path> files = Files.list(logFile.resolveSibling("."))) {
             return files.map(Path::normalize)
                     .filter(each -> rotationTime(each) != null)
                     .sorted(Comparator.comparing(RotatedLogs::name).reversed())

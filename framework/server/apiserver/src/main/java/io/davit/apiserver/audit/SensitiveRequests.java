@@ -14,10 +14,10 @@ final class SensitiveRequests {
     private SensitiveRequests() {}
 
     /** Caps the audit level at {@code Metadata} for requests whose bodies contain secrets. */
-    static RequestAuditConfig capLevel(RequestAuditConfig desired, RequestInfo request) {
-        return desired.level().includes(AuditLevel.REQUEST) && isSensitive(request)
-                ? new RequestAuditConfig(AuditLevel.METADATA, desired.omitStages(), desired.omitManagedFields())
-                : desired;
+    static RequestAuditConfig capLevel(RequestAuditConfig config, RequestInfo request) {
+        return config.level().includes(AuditLevel.REQUEST) && isSensitive(request)
+                ? new RequestAuditConfig(AuditLevel.METADATA, config.omitStages(), config.omitManagedFields())
+                : config;
     }
 
     private static boolean isSensitive(RequestInfo request) {

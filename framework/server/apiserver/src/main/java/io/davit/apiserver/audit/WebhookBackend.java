@@ -49,16 +49,16 @@ final class WebhookBackend implements BufferedBackend.Backend {
                 .build();
     }
 
-    static BufferedBackend of(WebhookTarget target) {
+    static BufferedBackend create(WebhookTarget target) {
         return new BufferedBackend("webhook", MAX_BATCH_SIZE, BATCH_MAX_WAIT, new WebhookBackend(target));
     }
 
     @Override
     public void write(List<AuditEvent> events) throws IOException, InterruptedException {
-        HttpRequest request = request(events);
+        HttpRequest request = buildRequest(events);
         long startTime = System.nanoTime();
         Duration delay = INITIAL_BACKOFF;
-        for (String failure = send(request); !failure.isEmpty(); failure = send(request)) {
+        for (String failure = trySend(request); !failure.isEmpty(); failure = trySend(request)) {
             if (shouldGiveUp(startTime, delay)) {
                 throw new IOException(failure);
             }
@@ -78,7 +78,7 @@ final class WebhookBackend implements BufferedBackend.Backend {
                 : now - startTime + delay.toNanos() > RETRY_TIMEOUT.toNanos();
     }
 
-    private HttpRequest request(List<AuditEvent> events) {
+    private HttpRequest buildRequest(List<AuditEvent> events) {
         ByteArrayOutputStream body = new ByteArrayOutputStream();
         body.writeBytes(EVENT_LIST_PREFIX.getBytes(StandardCharsets.US_ASCII));
         for (int i = 0; i < events.size(); i++) {
@@ -101,7 +101,7 @@ final class WebhookBackend implements BufferedBackend.Backend {
      *
      * @throws IOException if the failure is permanent
      */
-    private String send(HttpRequest request) throws IOException, InterruptedException {
+    private String trySend(HttpRequest request) throws IOException, InterruptedException {
         int code;
         try {
             code = client.send(request, HttpResponse.BodyHandlers.discarding()).statusCode();

@@ -27,13 +27,13 @@ final class AccessReview {
     private AccessReview() {}
 
     /** Builds the v1 {@code spec}. Empty strings are included, because match conditions may reference them. */
-    static ObjectNode spec(User user, Action action) {
+    static ObjectNode buildSpec(User user, Action action) {
         ObjectNode spec = Json.object().put("user", user.name());
-        put(spec, "groups", user.groups());
+        putStrings(spec, "groups", user.groups());
         Caller caller = user instanceof Caller known ? known : new Caller(user.name(), "", user.groups(), Map.of());
         spec.put("uid", caller.uid());
         ObjectNode extra = spec.putObject("extra");
-        caller.extra().forEach((key, values) -> put(extra, key, values));
+        caller.extra().forEach((key, values) -> putStrings(extra, key, values));
         switch (action) {
             case Action.OnPath on ->
                 spec.putObject("nonResourceAttributes").put("path", on.path()).put("verb", on.verb());
@@ -42,17 +42,17 @@ final class AccessReview {
         return spec;
     }
 
-    private static ObjectNode resourceAttributes(Action.OnResource on) {
+    private static ObjectNode resourceAttributes(Action.OnResource action) {
         ObjectNode resource = Json.object()
-                .put("namespace", on.namespace())
-                .put("verb", on.verb())
-                .put("group", on.group())
-                .put("version", on.version())
-                .put("resource", on.resource())
-                .put("subresource", on.subresource())
-                .put("name", on.name());
-        putSelector(resource, "fieldSelector", fieldRequirements(on.fieldSelector()));
-        putSelector(resource, "labelSelector", labelRequirements(on.labelSelector()));
+                .put("namespace", action.namespace())
+                .put("verb", action.verb())
+                .put("group", action.group())
+                .put("version", action.version())
+                .put("resource", action.resource())
+                .put("subresource", action.subresource())
+                .put("name", action.name());
+        putSelector(resource, "fieldSelector", fieldRequirements(action.fieldSelector()));
+        putSelector(resource, "labelSelector", labelRequirements(action.labelSelector()));
         return resource;
     }
 
@@ -98,19 +98,19 @@ final class AccessReview {
     private static ObjectNode requirement(String key, String operator, List<String> values) {
         ObjectNode requirement = Json.object().put("key", key).put("operator", operator);
         if (!values.isEmpty()) {
-            put(requirement, "values", values);
+            putStrings(requirement, "values", values);
         }
         return requirement;
     }
 
-    private static void put(ObjectNode into, String field, List<String> values) {
+    private static void putStrings(ObjectNode into, String field, List<String> values) {
         ArrayNode list = into.putArray(field);
         values.forEach(list::add);
     }
 
     /** Builds the review to send, with the field names of the given version and without empty fields. */
-    static ObjectNode of(ObjectNode spec, String version) {
-        ObjectNode sent = withoutEmpty(spec);
+    static ObjectNode build(ObjectNode spec, String version) {
+        ObjectNode sent = withoutEmptyFields(spec);
         JsonNode groups = version.equals("v1beta1") ? sent.remove("groups") : null;
         if (groups != null) {
             sent.set("group", groups);
@@ -120,10 +120,10 @@ final class AccessReview {
         return review;
     }
 
-    private static ObjectNode withoutEmpty(ObjectNode object) {
+    private static ObjectNode withoutEmptyFields(ObjectNode object) {
         ObjectNode copy = Json.object();
         object.properties().forEach(each -> {
-            JsonNode value = each.getValue() instanceof ObjectNode inner ? withoutEmpty(inner) : each.getValue();
+            JsonNode value = each.getValue() instanceof ObjectNode inner ? withoutEmptyFields(inner) : each.getValue();
             boolean empty = value.isString() ? value.asString().isEmpty() : value.isEmpty();
             if (!empty) {
                 copy.set(each.getKey(), value);

@@ -63,7 +63,7 @@ final class AuthorizationConfiguration {
         Set<String> names = new HashSet<>();
         for (Section entry : entries) {
             AuthorizerType type = readType(entry, types);
-            String name = name(entry, names);
+            String name = readName(entry, names);
             WebhookSettings webhook = readWebhook(entry, type);
             entry.end();
             if (type != null) {
@@ -89,7 +89,7 @@ final class AuthorizationConfiguration {
         return type;
     }
 
-    private String name(Section entry, Set<String> seen) {
+    private String readName(Section entry, Set<String> seen) {
         String name = entry.text("name");
         if (name.isEmpty()) {
             errors.required(entry.at("name"), "identifies the authorizer in metrics and logs");

@@ -29,7 +29,7 @@ enum BuiltInAuthorizer implements ChainedAuthorizer {
     ALWAYS_DENY {
         @Override
         public Opinion authorize(NodeAuthorizer delegate, User user, Action action) {
-            return new Opinion.None("Everything is forbidden.", "");
+            return new Opinion.NoOpinion("Everything is forbidden.", "");
         }
 
         @Override
@@ -42,7 +42,7 @@ enum BuiltInAuthorizer implements ChainedAuthorizer {
         @Override
         public Opinion authorize(NodeAuthorizer delegate, User user, Action action) {
             Decision decision = delegate.ofNode(user, action);
-            return decision == null ? new Opinion.None("", "") : Opinion.of(decision);
+            return decision == null ? new Opinion.NoOpinion("", "") : Opinion.of(decision);
         }
 
         @Override

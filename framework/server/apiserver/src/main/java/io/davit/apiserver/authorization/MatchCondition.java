@@ -105,12 +105,12 @@ final class MatchCondition {
                             selectorType("Label")));
         }
 
-        private static Type selectorType(String of) {
+        private static Type selectorType(String name) {
             Type requirement = Type.object(
-                    "kubernetes." + of + "SelectorRequirement",
+                    "kubernetes." + name + "SelectorRequirement",
                     Map.of("key", Type.STRING, "operator", Type.STRING, "values", STRING_LIST));
             return Type.object(
-                    "kubernetes." + of + "SelectorAttributes",
+                    "kubernetes." + name + "SelectorAttributes",
                     Map.of("rawSelector", Type.STRING, "requirements", Type.list(requirement)));
         }
     }

@@ -14,12 +14,12 @@ sealed interface Opinion {
      * @param reason why this authorizer does not allow it; may be empty
      * @param failure the error that occurred; empty if there was none
      */
-    record None(String reason, String failure) implements Opinion {}
+    record NoOpinion(String reason, String failure) implements Opinion {}
 
     /** Treats an allow as final, and anything else as no opinion. */
     static Opinion of(Decision decision) {
         return decision instanceof Decision.Deny(String reason, String failure)
-                ? new None(reason, failure)
+                ? new NoOpinion(reason, failure)
                 : new Decided(decision);
     }
 }

@@ -35,7 +35,7 @@ final class UnionAuthorizer implements Authorizer {
                 case Opinion.Decided(Decision decision) -> {
                     return decision;
                 }
-                case Opinion.None(String reason, String failure) -> {
+                case Opinion.NoOpinion(String reason, String failure) -> {
                     reasons.add(reason);
                     failures.add(failure);
                 }

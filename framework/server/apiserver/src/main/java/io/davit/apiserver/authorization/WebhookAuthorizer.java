@@ -46,10 +46,10 @@ final class WebhookAuthorizer implements ChainedAuthorizer {
 
     @Override
     public Opinion authorize(NodeAuthorizer delegate, User user, Action action) {
-        ObjectNode spec = AccessReview.spec(user, action);
+        ObjectNode spec = AccessReview.buildSpec(user, action);
         return switch (MatchCondition.evaluateAll(settings.conditions(), spec)) {
             case MatchConditionResult.Matched ignored -> review(spec);
-            case MatchConditionResult.NotMatched ignored -> new Opinion.None("", "");
+            case MatchConditionResult.NotMatched ignored -> new Opinion.NoOpinion("", "");
             case MatchConditionResult.Failed fail -> onFailure(fail.reason());
         };
     }
@@ -64,14 +64,14 @@ final class WebhookAuthorizer implements ChainedAuthorizer {
         long startTime = System.nanoTime();
         String result = "error";
         try {
-            status = client.fetchStatus(AccessReview.of(spec, settings.version()));
+            status = client.fetchStatus(AccessReview.build(spec, settings.version()));
             result = "success";
         } catch (UncheckedIOException e) {
             return onFailure(String.valueOf(e.getMessage()));
         } finally {
-            Metrics.AUTHORIZATION_WEBHOOK_DURATION.withLabels(name, result).add(System.nanoTime() - startTime);
+            Metrics.AUTHORIZATION_WEBHOOK_DURATION.withLabels(name, result).observe(System.nanoTime() - startTime);
         }
-        response = read(status);
+        response = toOpinion(status);
         if (request.length() < MAX_CACHED_REVIEW_LENGTH) {
             cache.put(
                     request,
@@ -81,21 +81,21 @@ final class WebhookAuthorizer implements ChainedAuthorizer {
         return response;
     }
 
-    private static Opinion read(JsonNode status) {
+    private static Opinion toOpinion(JsonNode status) {
         boolean allowed = status.path("allowed").asBoolean(false);
         String reason = status.path("reason").asString("");
         if (status.path("denied").asBoolean(false)) {
             String both = allowed ? "webhook subject access review returned both allow and deny response" : "";
             return new Opinion.Decided(new Decision.Deny(reason, both));
         }
-        return allowed ? new Opinion.Decided(new Decision.Allow(reason)) : new Opinion.None(reason, "");
+        return allowed ? new Opinion.Decided(new Decision.Allow(reason)) : new Opinion.NoOpinion(reason, "");
     }
 
     private Opinion onFailure(String reason) {
         LOG.warn("authorization webhook failed name={} reason={}", name, reason);
         return settings.denyOnFailure()
                 ? new Opinion.Decided(new Decision.Deny("", reason))
-                : new Opinion.None("", reason);
+                : new Opinion.NoOpinion("", reason);
     }
 
     @Override

@@ -34,8 +34,8 @@ public final class ConfigurationParser {
     public static JsonNode parseTree(String text, String description) {
         try {
             YamlBody body = YamlBody.read(text.getBytes(StandardCharsets.UTF_8));
-            if (!body.duplicates().isEmpty()) {
-                throw new ConfigurationException("duplicate keys: " + String.join(", ", body.duplicates()));
+            if (!body.duplicateKeyErrors().isEmpty()) {
+                throw new ConfigurationException("duplicate keys: " + String.join(", ", body.duplicateKeyErrors()));
             }
             if (!body.root().isObject()) {
                 throw new ConfigurationException("the file contains no " + description);

@@ -9,11 +9,11 @@ import java.util.List;
  *
  * @param groupPriority the priority among groups; the highest comes first
  * @param versionPriority the priority within the group
- * @param current false if the resources are stale because the server is unavailable
+ * @param upToDate false if the resources are stale because the server is unavailable
  */
 public record AggregatedVersion(
         GroupVersion groupVersion,
         int groupPriority,
         int versionPriority,
         List<ResourceDefinition> resources,
-        boolean current) {}
+        boolean upToDate) {}

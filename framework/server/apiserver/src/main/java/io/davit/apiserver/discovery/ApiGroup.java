@@ -19,33 +19,33 @@ import java.util.TreeMap;
  * @param staleVersions the versions whose extension server is unavailable, and whose resources are the last known ones
  */
 record ApiGroup(
-        String name, boolean custom, Map<String, List<ResourceDefinition>> versions, Set<String> staleVersions) {
+        String name, boolean definedByCrds, Map<String, List<ResourceDefinition>> versions, Set<String> staleVersions) {
 
     /** The group priority of the APIServices of custom resources. */
     private static final int CUSTOM_PRIORITY = 1000;
 
     /** Returns the built-in groups in the given order, followed by custom resource groups sorted by name. */
-    static List<ApiGroup> of(Collection<ResourceDefinition> definitions) {
+    static List<ApiGroup> fromDefinitions(Collection<ResourceDefinition> definitions) {
         Map<String, List<ResourceDefinition>> builtIn = new LinkedHashMap<>();
         Map<String, List<ResourceDefinition>> custom = new TreeMap<>();
         for (ResourceDefinition definition : definitions) {
-            if (!definition.custom()) {
+            if (!definition.isCustomResource()) {
                 builtIn.computeIfAbsent(definition.kind().group(), group -> new ArrayList<>())
                         .add(definition);
             }
         }
         for (ResourceDefinition definition : definitions) {
             String group = definition.kind().group();
-            if (definition.custom()) {
+            if (definition.isCustomResource()) {
                 builtIn.getOrDefault(group, custom.computeIfAbsent(group, name -> new ArrayList<>()))
                         .add(definition);
             }
         }
         List<ApiGroup> groups = new ArrayList<>();
-        builtIn.forEach((name, members) -> groups.add(group(name, false, members)));
+        builtIn.forEach((name, members) -> groups.add(createGroup(name, false, members)));
         custom.forEach((name, members) -> {
             if (!members.isEmpty()) {
-                groups.add(group(name, true, members));
+                groups.add(createGroup(name, true, members));
             }
         });
         return groups;
@@ -60,7 +60,7 @@ record ApiGroup(
         Map<String, Integer> priorities = new HashMap<>();
         served.forEach(group -> {
             all.put(group.name(), group);
-            priorities.put(group.name(), group.custom() ? CUSTOM_PRIORITY : Integer.MAX_VALUE);
+            priorities.put(group.name(), group.definedByCrds() ? CUSTOM_PRIORITY : Integer.MAX_VALUE);
         });
         foreign.stream()
                 .sorted(Comparator.comparingInt(AggregatedVersion::versionPriority)
@@ -76,7 +76,7 @@ record ApiGroup(
                 });
         return all.values().stream()
                 .sorted(Comparator.comparingInt((ApiGroup group) -> -priorities.getOrDefault(group.name(), 0))
-                        .thenComparing(group -> group.custom() ? group.name() : ""))
+                        .thenComparing(group -> group.definedByCrds() ? group.name() : ""))
                 .toList();
     }
 
@@ -85,10 +85,10 @@ record ApiGroup(
         Map<String, List<ResourceDefinition>> more = new LinkedHashMap<>(versions);
         more.put(name, version.resources());
         Set<String> old = new HashSet<>(staleVersions);
-        if (!version.current()) {
+        if (!version.upToDate()) {
             old.add(name);
         }
-        return new ApiGroup(this.name, custom, more, old);
+        return new ApiGroup(this.name, definedByCrds, more, old);
     }
 
     String preferredVersion() {
@@ -96,18 +96,18 @@ record ApiGroup(
     }
 
     /** Returns a resource in the most preferred version that serves it. */
-    ResourceDefinition preferredVersion(ResourceDefinition of) {
+    ResourceDefinition preferredVersion(ResourceDefinition definition) {
         for (List<ResourceDefinition> members : versions.values()) {
             for (ResourceDefinition member : members) {
-                if (member.plural().equals(of.plural())) {
+                if (member.plural().equals(definition.plural())) {
                     return member;
                 }
             }
         }
-        return of;
+        return definition;
     }
 
-    private static ApiGroup group(String name, boolean custom, List<ResourceDefinition> members) {
+    private static ApiGroup createGroup(String name, boolean custom, List<ResourceDefinition> members) {
         Map<String, List<ResourceDefinition>> versions =
                 custom ? new TreeMap<>(VersionPriority.BEST_FIRST) : new LinkedHashMap<>();
         for (ResourceDefinition member : members) {

@@ -31,7 +31,8 @@ public final class Discovery {
     private final Map<String, ApiGroup> groups = new LinkedHashMap<>();
 
     private Discovery(Collection<ResourceDefinition> definitions, Collection<AggregatedVersion> foreign) {
-        ApiGroup.withAggregated(ApiGroup.of(definitions), foreign).forEach(group -> groups.put(group.name(), group));
+        ApiGroup.withAggregated(ApiGroup.fromDefinitions(definitions), foreign)
+                .forEach(group -> groups.put(group.name(), group));
     }
 
     /** Builds the documents. Groups and versions are listed in the order of the given resources. */
@@ -47,7 +48,7 @@ public final class Discovery {
     /** Returns whether a group has only custom resources; false for an unknown group. */
     public boolean isCustomGroup(String group) {
         ApiGroup apiGroup = groups.get(group);
-        return apiGroup != null && apiGroup.custom();
+        return apiGroup != null && apiGroup.definedByCrds();
     }
 
     /** The {@code APIVersions} of {@code /api}. */
@@ -69,20 +70,20 @@ public final class Discovery {
     public ObjectNode groups() {
         ObjectNode document = Json.object().put("kind", "APIGroupList").put("apiVersion", "v1");
         ArrayNode list = document.putArray("groups");
-        namedGroups().forEach(group -> describe(group, list.addObject()));
+        namedGroups().forEach(group -> describeGroup(group, list.addObject()));
         return document;
     }
 
     /** Returns the {@code APIGroup} of {@code /apis/<group>}, or null for an unknown group. */
-    public @Nullable ObjectNode group(String name) {
+    public @Nullable ObjectNode groupDocument(String name) {
         ApiGroup group = name.isEmpty() ? null : groups.get(name);
         return group == null
                 ? null
-                : describe(group, Json.object().put("kind", "APIGroup").put("apiVersion", "v1"));
+                : describeGroup(group, Json.object().put("kind", "APIGroup").put("apiVersion", "v1"));
     }
 
     /** Returns the {@code APIResourceList} of a group version, or null for an unknown one. */
-    public @Nullable ObjectNode resources(GroupVersion groupVersion) {
+    public @Nullable ObjectNode resourceListDocument(GroupVersion groupVersion) {
         ApiGroup group = groups.get(groupVersion.group());
         List<ResourceDefinition> members =
                 group == null ? null : group.versions().get(groupVersion.version());
@@ -97,19 +98,19 @@ public final class Discovery {
         ArrayNode list = document.putArray("resources");
         for (ResourceDefinition member : members) {
             addResource(group, member, list.addObject());
-            subresources(member).forEach(subresource -> addSubresource(member, subresource, list.addObject()));
+            subresourcesOf(member).forEach(subresource -> addSubresource(member, subresource, list.addObject()));
         }
         return document;
     }
 
     /** The aggregated document of {@code /api}. */
-    public ObjectNode aggregatedCore() {
+    public ObjectNode aggregatedCoreDocument() {
         ApiGroup core = groups.get("");
         return aggregatedDocument(core == null ? List.of() : List.of(core));
     }
 
     /** The aggregated document of {@code /apis}. */
-    public ObjectNode aggregatedGroups() {
+    public ObjectNode aggregatedGroupsDocument() {
         return aggregatedDocument(namedGroups());
     }
 
@@ -128,7 +129,7 @@ public final class Discovery {
         return groups.values().stream().filter(group -> !group.name().isEmpty()).toList();
     }
 
-    private static ObjectNode describe(ApiGroup group, ObjectNode node) {
+    private static ObjectNode describeGroup(ApiGroup group, ObjectNode node) {
         node.put("name", group.name());
         ArrayNode versions = node.putArray("versions");
         group.versions().keySet().forEach(version -> addVersion(group, version, versions.addObject()));
@@ -146,11 +147,11 @@ public final class Discovery {
         node.put("singularName", definition.singular());
         node.put("namespaced", definition.namespaced());
         node.put("kind", definition.kind().kind());
-        add(node, "verbs", verbs(definition));
-        addUnlessEmpty(node, "shortNames", definition.shortNames());
-        addUnlessEmpty(node, "categories", definition.categories());
+        putStrings(node, "verbs", verbsOf(definition));
+        putStringsIfNotEmpty(node, "shortNames", definition.shortNames());
+        putStringsIfNotEmpty(node, "categories", definition.categories());
         if (definition.allows("create") && definition.allows("get")) {
-            node.put("storageVersionHash", StorageVersionHash.of(group.preferredVersion(definition)));
+            node.put("storageVersionHash", StorageVersionHash.compute(group.preferredVersion(definition)));
         }
     }
 
@@ -163,7 +164,7 @@ public final class Discovery {
             node.put("version", subresource.kind().version());
         }
         node.put("kind", subresource.kind().kind());
-        add(node, "verbs", new TreeSet<>(subresource.verbs()));
+        putStrings(node, "verbs", new TreeSet<>(subresource.verbs()));
     }
 
     private static ObjectNode aggregatedDocument(List<ApiGroup> groups) {
@@ -199,16 +200,16 @@ public final class Discovery {
         addKind(definition, new Subresource("", definition.kind(), false, definition.verbs()), node);
         node.put("scope", definition.namespaced() ? "Namespaced" : "Cluster");
         node.put("singularResource", definition.singular());
-        add(node, "verbs", verbs(definition));
-        addUnlessEmpty(node, "shortNames", definition.shortNames());
-        addUnlessEmpty(node, "categories", definition.categories());
-        Collection<Subresource> subresources = subresources(definition);
+        putStrings(node, "verbs", verbsOf(definition));
+        putStringsIfNotEmpty(node, "shortNames", definition.shortNames());
+        putStringsIfNotEmpty(node, "categories", definition.categories());
+        Collection<Subresource> subresources = subresourcesOf(definition);
         if (!subresources.isEmpty()) {
             ArrayNode list = node.putArray("subresources");
             for (Subresource subresource : subresources) {
                 ObjectNode part = list.addObject().put("subresource", subresource.name());
                 addKind(definition, subresource, part);
-                add(part, "verbs", new TreeSet<>(subresource.verbs()));
+                putStrings(part, "verbs", new TreeSet<>(subresource.verbs()));
             }
         }
     }
@@ -218,15 +219,15 @@ public final class Discovery {
      * always include them.
      */
     private static void addKind(ResourceDefinition definition, Subresource responses, ObjectNode node) {
-        boolean named = definition.custom() || responses.hasOwnGroupVersion();
+        boolean named = definition.isCustomResource() || responses.hasOwnGroupVersion();
         node.putObject("responseKind")
                 .put("group", named ? responses.kind().group() : "")
                 .put("version", named ? responses.kind().version() : "")
                 .put("kind", responses.kind().kind());
     }
 
-    private static Collection<String> verbs(ResourceDefinition definition) {
-        return definition.custom()
+    private static Collection<String> verbsOf(ResourceDefinition definition) {
+        return definition.isCustomResource()
                 ? Stream.concat(
                                 CUSTOM_VERBS.stream().filter(definition::allows),
                                 definition.verbs().stream().filter(verb -> !CUSTOM_VERBS.contains(verb)))
@@ -238,8 +239,8 @@ public final class Discovery {
      * Sorts the subresources of built-in resources by name. For other resources, {@code status} and {@code scale} come
      * first.
      */
-    private static Collection<Subresource> subresources(ResourceDefinition definition) {
-        if (!definition.custom()) {
+    private static Collection<Subresource> subresourcesOf(ResourceDefinition definition) {
+        if (!definition.isCustomResource()) {
             return new java.util.TreeMap<>(definition.subresources()).values();
         }
         List<Subresource> subresources = new ArrayList<>();
@@ -255,14 +256,14 @@ public final class Discovery {
         return subresources;
     }
 
-    private static void add(ObjectNode node, String field, Collection<String> values) {
+    private static void putStrings(ObjectNode node, String field, Collection<String> values) {
         ArrayNode list = node.putArray(field);
         values.forEach(list::add);
     }
 
-    private static void addUnlessEmpty(ObjectNode node, String field, Collection<String> values) {
+    private static void putStringsIfNotEmpty(ObjectNode node, String field, Collection<String> values) {
         if (!values.isEmpty()) {
-            add(node, field, values);
+            putStrings(node, field, values);
         }
     }
 }

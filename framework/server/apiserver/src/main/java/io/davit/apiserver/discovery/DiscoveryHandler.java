@@ -78,7 +78,7 @@ public final class DiscoveryHandler {
 
     private @Nullable DocumentResponse handleGroup(String method, Negotiation negotiation, List<String> parts) {
         String name = parts.size() > 1 ? parts.get(1) : "";
-        ObjectNode group = discovery.group(name);
+        ObjectNode group = discovery.groupDocument(name);
         if (group == null) {
             return null;
         }
@@ -92,7 +92,7 @@ public final class DiscoveryHandler {
             String method, Negotiation negotiation, List<String> parts, boolean isCore) {
         GroupVersion version = new GroupVersion(
                 isCore ? "" : parts.get(1), parts.size() > (isCore ? 1 : 2) ? parts.get(isCore ? 1 : 2) : "");
-        ObjectNode document = parts.size() == (isCore ? 2 : 3) ? discovery.resources(version) : null;
+        ObjectNode document = parts.size() == (isCore ? 2 : 3) ? discovery.resourceListDocument(version) : null;
         if (document == null) {
             if (discovery.isCustomGroup(version.group())) {
                 return null;
@@ -146,7 +146,7 @@ public final class DiscoveryHandler {
     private byte[] aggregatedCore() {
         byte[] bytes = aggregatedCore;
         if (bytes == null) {
-            bytes = Json.bytes(discovery.aggregatedCore());
+            bytes = Json.bytes(discovery.aggregatedCoreDocument());
             aggregatedCore = bytes;
         }
         return bytes;
@@ -155,7 +155,7 @@ public final class DiscoveryHandler {
     private byte[] aggregatedGroups() {
         byte[] bytes = aggregatedGroups;
         if (bytes == null) {
-            bytes = Json.bytes(discovery.aggregatedGroups());
+            bytes = Json.bytes(discovery.aggregatedGroupsDocument());
             aggregatedGroups = bytes;
         }
         return bytes;

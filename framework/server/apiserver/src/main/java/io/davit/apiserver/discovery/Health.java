@@ -91,7 +91,7 @@ public final class Health {
     }
 
     private DocumentResponse handleAllChecks(Endpoint endpoint, String name, Query query) {
-        TreeSet<String> excluded = new TreeSet<>(query.all("exclude"));
+        TreeSet<String> excluded = new TreeSet<>(query.allValues("exclude"));
         StringBuilder lines = new StringBuilder();
         boolean healthy = true;
         for (HealthCheck check : checks) {

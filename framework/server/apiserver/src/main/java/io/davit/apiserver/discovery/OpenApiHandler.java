@@ -61,7 +61,7 @@ public final class OpenApiHandler {
         if (hash == null) {
             return DocumentResponse.of(404, "", EMPTY);
         }
-        String requestedHash = query.first("hash");
+        String requestedHash = query.firstValue("hash");
         if (!requestedHash.isEmpty() && !requestedHash.equals(hash)) {
             Map<String, String> headers =
                     Map.of("Location", path + "?hash=" + hash, "ETag", etag(hash), "Vary", "Accept");

@@ -17,7 +17,7 @@ final class StorageVersionHash {
     private StorageVersionHash() {}
 
     /** The hash for a resource whose preferred version is {@code preferred}. */
-    static String of(ResourceDefinition preferred) {
+    static String compute(ResourceDefinition preferred) {
         GroupVersionKind kind = preferred.storageVersionHashKind();
         String text = kind.group() + "/" + kind.version() + "/" + kind.kind();
         byte[] digest = digest("SHA-256", text.getBytes(StandardCharsets.UTF_8));

@@ -42,7 +42,7 @@ public final class ApiHandler implements WebHandler, ApplicationListener<Context
     private static final Logger LOG = LoggerFactory.getLogger(ApiHandler.class);
 
     private final Registry registry;
-    private final ApiServiceAvailabilityController extensions;
+    private final ApiServiceAvailabilityController apiServices;
 
     private final Scheduler blockingScheduler =
             Schedulers.fromExecutorService(Executors.newVirtualThreadPerTaskExecutor(), "api");
@@ -59,22 +59,22 @@ public final class ApiHandler implements WebHandler, ApplicationListener<Context
             Registry registry,
             TokenReviewer tokens,
             ServiceAccountTokenIssuer accounts,
-            ApiServiceAvailabilityController extensions,
+            ApiServiceAvailabilityController apiServices,
             ExtensionClient extensionClient,
             Health health,
             Exposition metrics,
             NodeClient nodes,
             Clock clock) {
         this.registry = registry;
-        this.extensions = extensions;
-        this.extensionEndpoint = new ExtensionEndpoint(extensions, extensionClient);
+        this.apiServices = apiServices;
+        this.extensionEndpoint = new ExtensionEndpoint(apiServices, extensionClient);
         SubresourceEndpoint subresources = new SubresourceEndpoint(registry, registry.tokenRequests(accounts), clock);
         this.readEndpoint = new ReadEndpoint(blockingScheduler, subresources, clock);
         this.watchEndpoint = new WatchEndpoint(registry.store(), clock);
         Reviews reviews = new Reviews(tokens, registry.authorizer(), clock);
         this.writeEndpoint = new WriteEndpoint(registry, blockingScheduler, subresources, reviews, clock);
         this.documentEndpoint =
-                new DocumentEndpoint(registry.catalog(), extensions, new OpenIdMetadata(accounts), health, metrics);
+                new DocumentEndpoint(registry.catalog(), apiServices, new OpenIdMetadata(accounts), health, metrics);
         this.componentStatuses = new ComponentStatuses(registry, clock);
         this.connectEndpoint = new ConnectEndpoint(registry, nodes);
         this.snapshotEndpoint = new SnapshotEndpoint(registry.store(), task -> blockingScheduler.schedule(task));
@@ -108,7 +108,7 @@ public final class ApiHandler implements WebHandler, ApplicationListener<Context
     public boolean mayProxy(String path) {
         try {
             RequestInfo info = RequestInfo.parse("GET", path, Query.EMPTY);
-            return extensions.serverFor(info.path()) != null
+            return apiServices.serverFor(info.path()) != null
                     || ConnectEndpoint.SUBRESOURCES.contains(info.subresource());
         } catch (ApiException e) {
             return false; // this server rejects the request itself
@@ -117,7 +117,7 @@ public final class ApiHandler implements WebHandler, ApplicationListener<Context
 
     private Mono<Void> route(ApiRequest request) {
         RequestInfo info = request.info();
-        ExtensionServer extension = extensions.serverFor(info.path());
+        ExtensionServer extension = apiServices.serverFor(info.path());
         if (extension != null) {
             return extensionEndpoint.forward(request, extension);
         }
@@ -128,11 +128,11 @@ public final class ApiHandler implements WebHandler, ApplicationListener<Context
                     ? snapshotEndpoint.save(request)
                     : documentEndpoint.handle(request);
         }
-        if (servedVersion.definition().custom()) {
+        if (servedVersion.definition().isCustomResource()) {
             if (servedVersion.definition().verbs().isEmpty()) {
                 throw ApiException.internal("error resolving resource");
             }
-            warn(request, servedVersion);
+            warnIfDeprecated(request, servedVersion);
             if (!Routing.checkCustomResourceRoute(info, servedVersion.definition())) {
                 return documentEndpoint.respondNotFound(request);
             }
@@ -142,7 +142,7 @@ public final class ApiHandler implements WebHandler, ApplicationListener<Context
             return documentEndpoint.handle(request);
         }
         if (ConnectEndpoint.SUBRESOURCES.contains(info.subresource())) {
-            request.measurement().begin(RequestMetricLabels.meters(request, servedVersion));
+            request.measurement().begin(RequestMetricLabels.metersFor(request, servedVersion));
             return Mono.defer(() -> connectEndpoint.connect(request, servedVersion))
                     .subscribeOn(blockingScheduler);
         }
@@ -150,7 +150,7 @@ public final class ApiHandler implements WebHandler, ApplicationListener<Context
     }
 
     /** Duplicate warnings are sent only once. */
-    private static void warn(ApiRequest request, ServedVersion servedVersion) {
+    private static void warnIfDeprecated(ApiRequest request, ServedVersion servedVersion) {
         String deprecation = servedVersion.definition().deprecationWarning();
         if (!deprecation.isEmpty()) {
             request.warnings().add(deprecation);
@@ -159,8 +159,8 @@ public final class ApiHandler implements WebHandler, ApplicationListener<Context
     }
 
     private Mono<Void> dispatch(ApiRequest request, ServedVersion servedVersion) {
-        request.measurement().begin(RequestMetricLabels.meters(request, servedVersion));
-        warn(request, servedVersion);
+        request.measurement().begin(RequestMetricLabels.metersFor(request, servedVersion));
+        warnIfDeprecated(request, servedVersion);
         boolean stored = !servedVersion.groupResource().equals(ComponentStatuses.RESOURCE);
         return switch (request.info().verb()) {
             case "get" ->
@@ -229,7 +229,7 @@ public final class ApiHandler implements WebHandler, ApplicationListener<Context
         }
         if (tooLarge || (byStore && !request.method().equals("GET"))) {
             RequestMeters.recordTermination(
-                    RequestMetricLabels.verb(request), request.info(), Integer.toString(rejection.code()));
+                    RequestMetricLabels.verbLabel(request), request.info(), Integer.toString(rejection.code()));
         }
     }
 }

@@ -63,7 +63,7 @@ public record ApiRequest(
                 new RequestObservation(),
                 AuditContext.NONE,
                 Seat.NONE,
-                RequestTimeout.of(info, query, timeout));
+                RequestTimeout.deadlineFor(info, query, timeout));
     }
 
     /** Returns the request that the security filter parsed and authorized. */

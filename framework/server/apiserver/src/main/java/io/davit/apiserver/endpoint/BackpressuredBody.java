@@ -69,12 +69,12 @@ final class BackpressuredBody extends Mono<Void> {
         private int chunkOffset;
         private int inFlightBytes;
         private long lastProgressNanos;
-        private boolean requested;
-        private boolean requesting;
+        private boolean chunkRequested;
+        private boolean requestingChunk;
         private boolean writing;
         private boolean writeScheduled;
         private boolean stallCheckScheduled;
-        private boolean complete;
+        private boolean sourceCompleted;
         private volatile boolean finished;
 
         Sender(CoreSubscriber<? super Void> subscriber) {
@@ -101,7 +101,7 @@ final class BackpressuredBody extends Mono<Void> {
         @Override
         public void onNext(byte[] next) {
             // a synchronous source would starve the event loop's other connections
-            if (channel.eventLoop().inEventLoop() && !requesting) {
+            if (channel.eventLoop().inEventLoop() && !requestingChunk) {
                 acceptChunk(next);
             } else {
                 channel.eventLoop().execute(() -> acceptChunk(next));
@@ -111,14 +111,14 @@ final class BackpressuredBody extends Mono<Void> {
         private void acceptChunk(byte[] next) {
             chunk = next;
             chunkOffset = 0;
-            requested = false;
+            chunkRequested = false;
             write();
         }
 
         @Override
         public void onComplete() {
             channel.eventLoop().execute(() -> {
-                complete = true;
+                sourceCompleted = true;
                 resume();
             });
         }
@@ -176,7 +176,7 @@ final class BackpressuredBody extends Mono<Void> {
             }
             if (chunk != null) {
                 scheduleWrite();
-            } else if (complete) {
+            } else if (sourceCompleted) {
                 if (inFlightBytes == 0) {
                     finished = true;
                     subscriber.onComplete();
@@ -185,11 +185,11 @@ final class BackpressuredBody extends Mono<Void> {
                 }
             } else if (inFlightBytes >= WINDOW_BYTES) {
                 startStallCheck();
-            } else if (!requested) {
-                requested = true;
-                requesting = true;
+            } else if (!chunkRequested) {
+                chunkRequested = true;
+                requestingChunk = true;
                 source.request(1);
-                requesting = false;
+                requestingChunk = false;
             }
         }
 
@@ -231,7 +231,7 @@ final class BackpressuredBody extends Mono<Void> {
 
         private void abortIfStalled() {
             boolean waits = chunk == null
-                    ? inFlightBytes >= WINDOW_BYTES || (complete && inFlightBytes > 0)
+                    ? inFlightBytes >= WINDOW_BYTES || (sourceCompleted && inFlightBytes > 0)
                     : availableWindow() <= 0;
             if (finished || !waits) {
                 stallCheckScheduled = false;

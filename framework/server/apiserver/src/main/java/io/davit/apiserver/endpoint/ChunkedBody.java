@@ -14,7 +14,7 @@ final class ChunkedBody {
     private final ByteArrayOutputStream currentChunk = new ByteArrayOutputStream(1024);
     private long length;
 
-    void add(byte[] part) {
+    void append(byte[] part) {
         length += part.length;
         currentChunk.writeBytes(part);
         if (currentChunk.size() >= CHUNK_SIZE) {

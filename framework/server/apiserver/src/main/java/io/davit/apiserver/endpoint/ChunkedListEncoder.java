@@ -17,7 +17,7 @@ final class ChunkedListEncoder {
 
     private final ObjectNode emptyList;
     private final int size;
-    private final IntFunction<ObjectNode> element;
+    private final IntFunction<ObjectNode> elementAt;
     private final NegotiatedFormat format;
 
     /** The lengths of the text before the elements, and of the text from a final {@code true} element to the end. */
@@ -28,10 +28,10 @@ final class ChunkedListEncoder {
     /**
      * @param emptyList the list without elements; its last field must be their array
      */
-    ChunkedListEncoder(ObjectNode emptyList, int size, IntFunction<ObjectNode> element, NegotiatedFormat format) {
+    ChunkedListEncoder(ObjectNode emptyList, int size, IntFunction<ObjectNode> elementAt, NegotiatedFormat format) {
         this.emptyList = emptyList;
         this.size = size;
-        this.element = element;
+        this.elementAt = elementAt;
         this.format = format;
         // Two lists that differ only in their single element reveal where the elements begin.
         byte[] marked = serialize(emptyList.arrayNode().add(true));
@@ -48,7 +48,7 @@ final class ChunkedListEncoder {
         int end = Math.min(size, (number + 1) * BATCH_SIZE);
         ArrayNode elements = emptyList.arrayNode();
         for (int index = number * BATCH_SIZE; index < end; index++) {
-            elements.add(element.apply(index));
+            elements.add(elementAt.apply(index));
         }
         if (end < size) {
             elements.add(true); // makes the chunk end with a separator; this element is cut off with the tail

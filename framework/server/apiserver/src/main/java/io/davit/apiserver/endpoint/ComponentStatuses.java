@@ -57,7 +57,7 @@ final class ComponentStatuses {
         if (!(format.transform() instanceof Transform.None)) {
             ObjectVersions only = new ObjectVersions(storeStatus(), storeStatus());
             ObjectNode table = transforms
-                    .transformer(request, servedVersion, format.transform())
+                    .transformerFor(request, servedVersion, format.transform())
                     .transformList(Json.object(), List.of(only));
             return Responses.writeTree(request, 200, table, format);
         }

@@ -71,11 +71,11 @@ final class ConnectEndpoint {
         admit(request, servedVersion);
         return switch (info.subresource()) {
             case "exec", "attach" -> {
-                ObjectNode pod = pod(servedVersion, info);
+                ObjectNode pod = requirePod(servedVersion, info);
                 String container = containerName(pod, request.query());
                 yield nodeProxy.exec(request, kubeletAddress(pod), container);
             }
-            case "portforward" -> nodeProxy.portForward(request, kubeletAddress(pod(servedVersion, info)));
+            case "portforward" -> nodeProxy.portForward(request, kubeletAddress(requirePod(servedVersion, info)));
             default -> proxy(request, servedVersion);
         };
     }
@@ -96,7 +96,7 @@ final class ConnectEndpoint {
 
     private void admit(ApiRequest request, ServedVersion servedVersion) {
         RequestInfo info = request.info();
-        ObjectNode options = options(request.query(), info);
+        ObjectNode options = connectOptions(request.query(), info);
         ResourceTarget target = new ResourceTarget(servedVersion, info.namespace(), info.name(), info.subresource());
         admission.admit(
                 target,
@@ -111,23 +111,23 @@ final class ConnectEndpoint {
                         request.trail()::annotate));
     }
 
-    private static ObjectNode options(Query query, RequestInfo info) {
+    private static ObjectNode connectOptions(Query query, RequestInfo info) {
         ObjectNode options = Json.object();
         switch (info.subresource()) {
             case "exec", "attach" -> {
                 for (String flag : STREAM_FLAGS) {
-                    if (query.has(flag) && query.flag(flag)) {
+                    if (query.has(flag) && query.booleanValue(flag)) {
                         options.put(flag, true);
                     }
                 }
-                put(options, "container", query.first("container"));
+                putIfNotEmpty(options, "container", query.firstValue("container"));
                 if (info.subresource().equals("exec")) {
-                    options.set("command", stringArray(query.all("command")));
+                    options.set("command", stringArray(query.allValues("command")));
                 }
             }
             case "portforward" -> {
                 ArrayNode ports = Json.array();
-                query.all("ports")
+                query.allValues("ports")
                         .forEach(value -> Stream.of(value.split(",", -1))
                                 .map(ConnectEndpoint::parsePort)
                                 .forEach(ports::add));
@@ -135,7 +135,7 @@ final class ConnectEndpoint {
                     options.set("ports", ports);
                 }
             }
-            default -> put(options, "path", proxyPath(info, info.path()));
+            default -> putIfNotEmpty(options, "path", proxyPath(info, info.path()));
         }
         return options;
     }
@@ -147,11 +147,11 @@ final class ConnectEndpoint {
     }
 
     /** Returns the raw path after the {@code proxy} segment, with the query. */
-    static String target(ApiRequest request) {
+    static String proxyTarget(ApiRequest request) {
         return proxyPath(request.info(), request.header(ApiRequest.TARGET_HEADER));
     }
 
-    private static void put(ObjectNode options, String name, String text) {
+    private static void putIfNotEmpty(ObjectNode options, String name, String text) {
         if (!text.isEmpty()) {
             options.put(name, text);
         }
@@ -179,7 +179,7 @@ final class ConnectEndpoint {
 
     private Mono<Void> streamLogs(ApiRequest request, ServedVersion servedVersion) {
         validateLogOptions(request);
-        ObjectNode pod = pod(servedVersion, request.info());
+        ObjectNode pod = requirePod(servedVersion, request.info());
         String container = containerName(pod, request.query());
         if (!nodeName(pod).isEmpty()) {
             return nodeProxy.streamLogs(request, kubeletAddress(pod), container);
@@ -191,9 +191,9 @@ final class ConnectEndpoint {
 
     private static void validateLogOptions(ApiRequest request) {
         Query query = request.query();
-        Long since = query.number("sinceSeconds");
-        Long tail = query.number("tailLines");
-        Long limit = query.number("limitBytes");
+        Long since = query.longValue("sinceSeconds");
+        Long tail = query.longValue("tailLines");
+        Long limit = query.longValue("limitBytes");
         FieldErrors errors = new FieldErrors();
         if (tail != null && tail < 0) {
             errors.invalid(FieldPath.of("tailLines"), tail, "must be greater than or equal to 0");
@@ -211,11 +211,11 @@ final class ConnectEndpoint {
         }
     }
 
-    private static ObjectNode pod(ServedVersion servedVersion, RequestInfo info) {
-        return object(servedVersion, info.namespace(), info.name());
+    private static ObjectNode requirePod(ServedVersion servedVersion, RequestInfo info) {
+        return requireObject(servedVersion, info.namespace(), info.name());
     }
 
-    private static ObjectNode object(ServedVersion servedVersion, String namespace, String name) {
+    private static ObjectNode requireObject(ServedVersion servedVersion, String namespace, String name) {
         CachedObject cached =
                 servedVersion.stored().cache().get(servedVersion.stored().key(namespace, name));
         if (cached == null) {
@@ -235,7 +235,7 @@ final class ConnectEndpoint {
                     .forEach(each -> names.add(each.path("name").asString("")));
         }
         String name = pod.path("metadata").path("name").asString("");
-        String requested = query.first("container");
+        String requested = query.firstValue("container");
         JsonNode main = pod.path("spec").path("containers");
         if (requested.isEmpty() && main.size() == 1) {
             return main.path(0).path("name").asString("");
@@ -287,14 +287,14 @@ final class ConnectEndpoint {
             case "node" -> proxyToNode(request, kubeletAddress(name.name(), NODES));
             case "service" ->
                 podProxy.proxyToService(
-                        request, servedVersion, object(servedVersion, info.namespace(), name.name()), name);
-            default -> podProxy.proxyToPod(request, object(servedVersion, info.namespace(), name.name()), name);
+                        request, servedVersion, requireObject(servedVersion, info.namespace(), name.name()), name);
+            default -> podProxy.proxyToPod(request, requireObject(servedVersion, info.namespace(), name.name()), name);
         };
     }
 
     /** Proxies the raw request path to the node agent. */
     private Mono<Void> proxyToNode(ApiRequest request, NodeAddress node) {
-        String target = target(request);
+        String target = proxyTarget(request);
         String path = target.startsWith("/") ? target : "/" + target;
         if (!request.header("Upgrade").isEmpty()) {
             return nodeProxy.upgrade(request, node, path);

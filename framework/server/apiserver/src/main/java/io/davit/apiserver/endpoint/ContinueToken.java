@@ -19,32 +19,32 @@ record ContinueToken(long revision, String lastKey) {
     private static final String VERSION = "meta.k8s.io/v1";
 
     static ContinueToken parse(String token) {
-        JsonNode read = read(token);
+        JsonNode read = decodeJson(token);
         String start = read.path("start").asString("");
         long revision = read.path("rv").asLong(0);
         String version = read.path("v").asString("");
         if (!version.equals(VERSION)) {
-            throw invalid("server does not recognize this encoded version " + Json.quote(version));
+            throw invalidTokenError("server does not recognize this encoded version " + Json.quote(version));
         }
         if (revision == 0) {
-            throw invalid("incorrect encoded start resourceVersion (version meta.k8s.io/v1)");
+            throw invalidTokenError("incorrect encoded start resourceVersion (version meta.k8s.io/v1)");
         }
         if (start.isEmpty()) {
-            throw invalid("encoded start key empty (version meta.k8s.io/v1)");
+            throw invalidTokenError("encoded start key empty (version meta.k8s.io/v1)");
         }
         return new ContinueToken(revision, start.substring(0, start.length() - 1));
     }
 
-    private static JsonNode read(String token) {
+    private static JsonNode decodeJson(String token) {
         byte[] bytes;
         try {
             bytes = Base64.getUrlDecoder().decode(token);
         } catch (IllegalArgumentException e) {
-            throw invalid("illegal base64 data at input byte " + firstInvalidOffset(token));
+            throw invalidTokenError("illegal base64 data at input byte " + firstInvalidOffset(token));
         }
         String problem = GoJson.objectProblem(new String(bytes, StandardCharsets.UTF_8));
         if (!problem.isEmpty()) {
-            throw invalid(problem);
+            throw invalidTokenError(problem);
         }
         return Json.parse(bytes);
     }
@@ -67,7 +67,7 @@ record ContinueToken(long revision, String lastKey) {
         return Base64.getUrlEncoder().withoutPadding().encodeToString(json);
     }
 
-    private static ApiException invalid(String reason) {
+    private static ApiException invalidTokenError(String reason) {
         return ApiException.badRequest("invalid continue token: continue key is not valid: " + reason);
     }
 }

@@ -10,7 +10,7 @@ import io.davit.apiserver.discovery.OpenApiHandler;
 import io.davit.apiserver.metrics.Exposition;
 import io.davit.apiserver.metrics.RequestMeters;
 import io.davit.apiserver.status.Statuses;
-import io.davit.apiserver.threads.Workers;
+import io.davit.apiserver.threads.WorkerPools;
 import io.davit.kinds.ResourceDefinition;
 import io.davit.kinds.openapi.OpenApi;
 import io.davit.kinds.openapi.OpenApiDocument;
@@ -43,11 +43,11 @@ final class DocumentEndpoint {
             "/openapi/v2",
             "/openapi/v3");
 
-    private final Scheduler documentScheduler = Schedulers.fromExecutor(Workers.LONG_TASKS);
+    private final Scheduler documentScheduler = Schedulers.fromExecutor(WorkerPools.LONG_TASKS);
     private final Scheduler healthScheduler = Schedulers.fromExecutor(Executors.newVirtualThreadPerTaskExecutor());
     private final Catalog catalog;
     private final Health health;
-    private final ApiServiceAvailabilityController extensions;
+    private final ApiServiceAvailabilityController apiServices;
     private final OpenIdMetadata openIdMetadata;
     private final Exposition metrics;
     private final Clock clock = Clock.systemUTC();
@@ -56,12 +56,12 @@ final class DocumentEndpoint {
 
     DocumentEndpoint(
             Catalog catalog,
-            ApiServiceAvailabilityController extensions,
+            ApiServiceAvailabilityController apiServices,
             OpenIdMetadata openIdMetadata,
             Health health,
             Exposition metrics) {
         this.catalog = catalog;
-        this.extensions = extensions;
+        this.apiServices = apiServices;
         this.openIdMetadata = openIdMetadata;
         this.health = health;
         this.metrics = metrics;
@@ -92,7 +92,7 @@ final class DocumentEndpoint {
     /** Returns whether the response only needs a lookup. */
     private boolean isCached(String path) {
         CachedDocuments cached = documents;
-        return cached != null && cached.isCurrent(catalog, extensions) && !path.startsWith("/openapi");
+        return cached != null && cached.isCurrent(catalog, apiServices) && !path.startsWith("/openapi");
     }
 
     private Mono<Void> serveDocument(ApiRequest request, String path) {
@@ -103,7 +103,7 @@ final class DocumentEndpoint {
                 ? OpenApiHandler.serveV2(mergedOpenApiV2(existing), accept, ifNoneMatch)
                 : OpenApiHandler.handle(
                         existing.openApi,
-                        extensions.openApiV3Urls(),
+                        apiServices.openApiV3Urls(),
                         path,
                         request.query(),
                         accept,
@@ -126,7 +126,7 @@ final class DocumentEndpoint {
 
     /** Returns the OpenAPI v2 document, merged with those of extension servers. */
     private OpenApiDocument mergedOpenApiV2(CachedDocuments existing) {
-        List<JsonNode> foreign = extensions.openApiV2();
+        List<JsonNode> foreign = apiServices.openApiV2();
         if (foreign.isEmpty()) {
             return existing.openApi.v2();
         }
@@ -164,14 +164,14 @@ final class DocumentEndpoint {
     /** Returns the documents for the currently served resources. */
     private synchronized CachedDocuments documents() {
         CachedDocuments cached = documents;
-        if (cached == null || !cached.isCurrent(catalog, extensions)) {
+        if (cached == null || !cached.isCurrent(catalog, apiServices)) {
             long generation = catalog.generation();
-            long foreign = extensions.generation();
+            long foreign = apiServices.generation();
             List<ResourceDefinition> served = catalog.definitions();
             cached = new CachedDocuments(
                     generation,
                     foreign,
-                    new DiscoveryHandler(Discovery.of(served, extensions.versions()), OTHER_PATHS),
+                    new DiscoveryHandler(Discovery.of(served, apiServices.versions()), OTHER_PATHS),
                     cached == null ? OpenApi.of(served) : cached.openApi.withResources(served));
             documents = cached;
         }
@@ -179,10 +179,10 @@ final class DocumentEndpoint {
     }
 
     private record CachedDocuments(
-            long generation, long extensionsGeneration, DiscoveryHandler discovery, OpenApi openApi) {
+            long generation, long apiServicesGeneration, DiscoveryHandler discovery, OpenApi openApi) {
 
         boolean isCurrent(Catalog catalog, ApiServiceAvailabilityController extensions) {
-            return generation == catalog.generation() && extensionsGeneration == extensions.generation();
+            return generation == catalog.generation() && apiServicesGeneration == extensions.generation();
         }
     }
 }

@@ -25,19 +25,19 @@ import reactor.netty.http.server.HttpServerRequest;
 /** Proxies requests to extension API servers and streams their responses back. */
 final class ExtensionEndpoint {
 
-    private final ApiServiceAvailabilityController servers;
+    private final ApiServiceAvailabilityController apiServices;
     private final ExtensionClient client;
 
-    ExtensionEndpoint(ApiServiceAvailabilityController servers, ExtensionClient client) {
-        this.servers = servers;
+    ExtensionEndpoint(ApiServiceAvailabilityController apiServices, ExtensionClient client) {
+        this.apiServices = apiServices;
         this.client = client;
     }
 
     Mono<Void> forward(ApiRequest request, ExtensionServer server) {
-        request.measurement().begin(RequestMeters.ofUnserved(RequestMetricLabels.verb(request)));
-        String unavailableReason = servers.unavailableReason(server);
+        request.measurement().begin(RequestMeters.ofUnserved(RequestMetricLabels.verbLabel(request)));
+        String unavailableReason = apiServices.unavailableReason(server);
         if (!unavailableReason.isEmpty()) {
-            throw unavailable(server, unavailableReason);
+            throw unavailableError(server, unavailableReason);
         }
         HttpServerRequest received =
                 ServerHttpRequestDecorator.getNativeRequest(request.exchange().getRequest());
@@ -50,12 +50,15 @@ final class ExtensionEndpoint {
                             server,
                             request.caller(),
                             new ExtensionClient.Request(
-                                    request.method(), target(request), headers, ProxyBodies.body(received)),
+                                    request.method(),
+                                    requestTarget(request),
+                                    headers,
+                                    ProxyBodies.requestBody(received)),
                             (response, content) -> respond(request, response, content))
                     .then()
-                    .onErrorMap(WebhookCallException.class, failure -> unavailable(server, failure.message()));
+                    .onErrorMap(WebhookCallException.class, failure -> unavailableError(server, failure.message()));
         } catch (WebhookCallException e) {
-            throw unavailable(server, e.message());
+            throw unavailableError(server, e.message());
         }
     }
 
@@ -65,14 +68,14 @@ final class ExtensionEndpoint {
         return client.upgrade(
                         server,
                         request.caller(),
-                        new ExtensionClient.Request(request.method(), target(request), headers, Flux.empty()),
+                        new ExtensionClient.Request(request.method(), requestTarget(request), headers, Flux.empty()),
                         channel)
                 .flatMap(rejected -> Responses.writeText(request, rejected.code(), rejected.text()))
-                .onErrorMap(WebhookCallException.class, failure -> unavailable(server, failure.message()));
+                .onErrorMap(WebhookCallException.class, failure -> unavailableError(server, failure.message()));
     }
 
     /** Rebuilds the target from the authorized path, so that the extension server cannot interpret it differently. */
-    private static String target(ApiRequest request) {
+    private static String requestTarget(ApiRequest request) {
         String sent = request.header(ApiRequest.TARGET_HEADER);
         int query = sent.indexOf('?');
         return UriUtils.encodePath(request.info().path(), StandardCharsets.UTF_8)
@@ -87,7 +90,7 @@ final class ExtensionEndpoint {
                 : ProxyBodies.streamResponse(request, from, content);
     }
 
-    private static ApiException unavailable(ExtensionServer server, String reason) {
+    private static ApiException unavailableError(ExtensionServer server, String reason) {
         return new ApiException(
                 Reason.SERVICE_UNAVAILABLE,
                 "the extension API server of " + server.name() + " is not available: " + reason);

@@ -14,7 +14,7 @@ public final class HealthChecks {
     private HealthChecks() {}
 
     /** The post-start hooks finish before the first request is accepted, so their checks always pass. */
-    public static List<HealthCheck> of(Registry registry) {
+    public static List<HealthCheck> forRegistry(Registry registry) {
         Supplier<String> store = () -> {
             try {
                 registry.store().catchUp();

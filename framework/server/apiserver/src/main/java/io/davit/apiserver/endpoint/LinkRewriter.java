@@ -26,7 +26,7 @@ final class LinkRewriter {
     private char quote;
 
     /** The last character in the tag that is not white space. */
-    private char previous;
+    private char previousChar;
 
     /** The text that ends the open comment or raw text element; empty outside of them. */
     private String terminator = "";
@@ -50,7 +50,7 @@ final class LinkRewriter {
             char c = (char) Byte.toUnsignedInt(each);
             if (!terminator.isEmpty()) {
                 out.append(c);
-                skip(c);
+                skipUntilTerminator(c);
             } else if (tag.isEmpty() && c != '<') {
                 out.append(c);
             } else {
@@ -65,7 +65,7 @@ final class LinkRewriter {
         return tag.toString().getBytes(ISO_8859_1);
     }
 
-    private void skip(char c) {
+    private void skipUntilTerminator(char c) {
         recentChars.append(Character.toLowerCase(c)).delete(0, Math.max(0, recentChars.length() - terminator.length()));
         if (terminator.contentEquals(recentChars)) {
             terminator = "";
@@ -76,10 +76,10 @@ final class LinkRewriter {
         tag.append(c);
         if (c == quote) {
             quote = 0;
-        } else if (quote == 0 && previous == '=' && (c == '"' || c == '\'')) {
+        } else if (quote == 0 && previousChar == '=' && (c == '"' || c == '\'')) {
             quote = c;
         }
-        previous = Character.isWhitespace(c) ? previous : c;
+        previousChar = Character.isWhitespace(c) ? previousChar : c;
         if ("<!--".contentEquals(tag)) {
             terminator = "-->";
             out.append(tag);

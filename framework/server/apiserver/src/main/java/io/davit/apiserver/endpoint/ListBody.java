@@ -13,7 +13,7 @@ import reactor.core.publisher.Flux;
 /** Assembles a JSON list from the serialized items. Items of built-in kinds omit apiVersion and kind. */
 final class ListBody {
 
-    private static final byte[] END = {']', '}', '\n'};
+    private static final byte[] LIST_SUFFIX = {']', '}', '\n'};
     private static final int CHUNK_SIZE = 256 * 1024;
 
     private final byte[] head;
@@ -25,7 +25,7 @@ final class ListBody {
         this.head = head;
         this.items = items;
         this.omitItemTypeMeta = omitItemTypeMeta;
-        long sum = head.length + END.length + Math.max(0, items.size() - 1);
+        long sum = head.length + LIST_SUFFIX.length + Math.max(0, items.size() - 1);
         for (int i = 0; i < items.size(); i++) {
             sum += items.length(i) - skippedBytes(i);
         }
@@ -34,8 +34,8 @@ final class ListBody {
 
     static ListBody of(ServedVersion servedVersion, ListMeta meta, List<CachedObject> objects) {
         return new ListBody(
-                !servedVersion.definition().custom(),
-                head(servedVersion.definition(), meta),
+                !servedVersion.definition().isCustomResource(),
+                encodeHead(servedVersion.definition(), meta),
                 servedVersion.render(objects));
     }
 
@@ -53,7 +53,7 @@ final class ListBody {
                 to++;
             }
             boolean last = to == items.size();
-            ByteBuffer chunk = ByteBuffer.allocate(size + (last ? END.length : 0));
+            ByteBuffer chunk = ByteBuffer.allocate(size + (last ? LIST_SUFFIX.length : 0));
             if (from == 0) {
                 chunk.put(head);
             }
@@ -64,7 +64,7 @@ final class ListBody {
                 appendItem(chunk, i);
             }
             if (last) {
-                chunk.put(END);
+                chunk.put(LIST_SUFFIX);
             }
             sink.next(chunk.array());
             if (last) {
@@ -89,7 +89,7 @@ final class ListBody {
         return omitItemTypeMeta ? items.metadataOffset(index) - 1 : 0;
     }
 
-    private static byte[] head(ResourceDefinition definition, ListMeta meta) {
+    private static byte[] encodeHead(ResourceDefinition definition, ListMeta meta) {
         StringBuilder head = new StringBuilder(256)
                 .append("{\"kind\":")
                 .append(Json.quote(definition.listKind()))
@@ -98,7 +98,7 @@ final class ListBody {
                 .append(",\"metadata\":{\"resourceVersion\":\"")
                 .append(meta.revision())
                 .append('"');
-        if (!meta.continueToken().isEmpty() || definition.custom()) {
+        if (!meta.continueToken().isEmpty() || definition.isCustomResource()) {
             head.append(",\"continue\":").append(Json.quote(meta.continueToken()));
         }
         if (meta.remainingItemCount() != null) {

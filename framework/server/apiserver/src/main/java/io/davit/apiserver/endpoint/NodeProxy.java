@@ -68,10 +68,10 @@ final class NodeProxy {
     }
 
     Mono<Void> streamLogs(ApiRequest request, NodeAddress node, String container) {
-        QueryStringEncoder target = target(request, "containerLogs", container);
+        QueryStringEncoder target = kubeletUri(request, "containerLogs", container);
         for (String option : LOG_OPTIONS) {
             if (request.query().has(option)) {
-                target.addParam(option, request.query().first(option));
+                target.addParam(option, request.query().firstValue(option));
             }
         }
         return request.header("Upgrade").equalsIgnoreCase("websocket")
@@ -116,23 +116,23 @@ final class NodeProxy {
                 target,
                 response -> response.code() == HttpStatus.OK.value()
                         ? send.apply(response.contentType(), response.body())
-                        : readText(response.body()).flatMap(text -> Mono.error(rejection(response.code(), text))));
+                        : readText(response.body()).flatMap(text -> Mono.error(toApiException(response.code(), text))));
     }
 
     Mono<Void> exec(ApiRequest request, NodeAddress node, String container) {
-        QueryStringEncoder target = target(request, request.info().subresource(), container);
+        QueryStringEncoder target = kubeletUri(request, request.info().subresource(), container);
         STREAM_OPTIONS.forEach((option, name) -> {
-            if (request.query().has(option) && request.query().flag(option)) {
+            if (request.query().has(option) && request.query().booleanValue(option)) {
                 target.addParam(name, "1");
             }
         });
-        request.query().all("command").forEach(word -> target.addParam("command", word));
+        request.query().allValues("command").forEach(word -> target.addParam("command", word));
         return upgrade(request, node, target.toString());
     }
 
     Mono<Void> portForward(ApiRequest request, NodeAddress node) {
-        QueryStringEncoder target = target(request, "portForward", "");
-        request.query().all("ports").forEach(ports -> {
+        QueryStringEncoder target = kubeletUri(request, "portForward", "");
+        request.query().allValues("ports").forEach(ports -> {
             for (String port : ports.split(",", -1)) {
                 target.addParam("port", port);
             }
@@ -140,7 +140,7 @@ final class NodeProxy {
         return upgrade(request, node, target.toString());
     }
 
-    private static QueryStringEncoder target(ApiRequest request, String description, String container) {
+    private static QueryStringEncoder kubeletUri(ApiRequest request, String description, String container) {
         String pod = "/" + description + "/" + request.info().namespace() + "/"
                 + request.info().name();
         return new QueryStringEncoder(container.isEmpty() ? pod : pod + "/" + container);
@@ -168,7 +168,7 @@ final class NodeProxy {
                 .flatMap(rejected -> Responses.writeText(request, rejected.code(), rejected.text()));
     }
 
-    private static ApiException rejection(int code, String text) {
+    private static ApiException toApiException(int code, String text) {
         String message = text.strip();
         return switch (code) {
             case 400 -> ApiException.badRequest(message);

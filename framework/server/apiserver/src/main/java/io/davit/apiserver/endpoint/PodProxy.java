@@ -79,11 +79,11 @@ final class PodProxy {
         if (pod.path("status").path("podIP").asString("").isEmpty()) {
             throw ApiException.badRequest("address not allowed");
         }
-        return send(request, new PodPort(pod, port(pod, name.port())), name.isSecure());
+        return send(request, new PodPort(pod, resolvePort(pod, name.port())), name.isSecure());
     }
 
     /** Returns the requested port, or by default the first container port. */
-    private static int port(ObjectNode pod, String requested) {
+    private static int resolvePort(ObjectNode pod, String requested) {
         if (!requested.isEmpty()) {
             if (requested.matches("[0-9]{1,5}")
                     && Integer.parseInt(requested) > 0
@@ -108,20 +108,21 @@ final class PodProxy {
                         || each.path("name").asString("").equals(name.port())
                         || each.path("port").asString("").equals(name.port()))
                 .findFirst()
-                .orElseThrow(() -> unavailable(
+                .orElseThrow(() -> unavailableError(
                         "no service port " + name.port() + " found for service " + Json.quote(name.name())));
-        List<ObjectNode> slices = ServiceResolver.slices(catalog, request.info().namespace(), name.name());
+        List<ObjectNode> slices =
+                ServiceResolver.listEndpointSlices(catalog, request.info().namespace(), name.name());
         if (slices.isEmpty()) {
             throw ApiException.notFound(services.groupResource(), name.name());
         }
         List<PodPort> backends = readyBackends(slices, port.path("name").asString(""));
         if (backends.isEmpty()) {
-            throw unavailable("no endpoints available for service " + Json.quote(name.name()));
+            throw unavailableError("no endpoints available for service " + Json.quote(name.name()));
         }
         return send(request, backends.get(ThreadLocalRandom.current().nextInt(backends.size())), name.isSecure());
     }
 
-    private static ApiException unavailable(String reason) {
+    private static ApiException unavailableError(String reason) {
         return new ApiException(Reason.SERVICE_UNAVAILABLE, reason);
     }
 
@@ -136,7 +137,9 @@ final class PodProxy {
                         ObjectNode pod = endpoint.path("conditions")
                                         .path("ready")
                                         .asBoolean(true)
-                                ? pod(slice.path("metadata").path("namespace").asString(""), endpoint.path("targetRef"))
+                                ? findPod(
+                                        slice.path("metadata").path("namespace").asString(""),
+                                        endpoint.path("targetRef"))
                                 : null;
                         if (pod != null) {
                             backends.add(new PodPort(pod, port.path("port").asInt(0)));
@@ -152,7 +155,7 @@ final class PodProxy {
      * Resolves the pod in the EndpointSlice's own namespace, so that permission to write slices does not grant access
      * to pods in other namespaces.
      */
-    private @Nullable ObjectNode pod(String namespace, JsonNode reference) {
+    private @Nullable ObjectNode findPod(String namespace, JsonNode reference) {
         CachedObject cached = reference.path("kind").asString("").equals("Pod")
                 ? catalog.get(PODS, namespace, reference.path("name").asString(""))
                 : null;
@@ -161,13 +164,13 @@ final class PodProxy {
 
     private Mono<Void> send(ApiRequest request, PodPort backend, boolean secure) {
         String sent = request.header(ApiRequest.TARGET_HEADER);
-        String target = ConnectEndpoint.target(request);
+        String target = ConnectEndpoint.proxyTarget(request);
         boolean reading = request.method().equals("GET") || request.method().equals("HEAD");
         if (!target.startsWith("/") && reading) {
             return redirect(request, sent, target);
         }
         if (!request.header("Upgrade").isEmpty()) {
-            throw unavailable("connections to pods cannot be upgraded: use kubectl port-forward");
+            throw unavailableError("connections to pods cannot be upgraded: use kubectl port-forward");
         }
         HttpServerRequest received =
                 ServerHttpRequestDecorator.getNativeRequest(request.exchange().getRequest());
@@ -178,15 +181,15 @@ final class PodProxy {
                 backend.pod().path("metadata").path("name").asString(""),
                 backend.port(),
                 secure);
-        return client.headers(headers -> copy(received.requestHeaders(), headers))
+        return client.headers(headers -> copyHeaders(received.requestHeaders(), headers))
                 .request(HttpMethod.valueOf(request.method()))
                 .uri(target.startsWith("/") ? target : "/" + target)
-                .send(ProxyBodies.body(received))
+                .send(ProxyBodies.requestBody(received))
                 .response((response, content) -> ProxyBodies.streamResponse(request, response, content, links))
                 .then()
                 .onErrorMap(
                         failure -> !(failure instanceof ApiException),
-                        failure -> unavailable("error trying to reach service: " + failure.getMessage()));
+                        failure -> unavailableError("error trying to reach service: " + failure.getMessage()));
     }
 
     /** Redirects to add a trailing slash, without which relative links in the page would resolve incorrectly. */
@@ -196,7 +199,7 @@ final class PodProxy {
         return Responses.writeText(request, 301, "");
     }
 
-    private static void copy(HttpHeaders from, HttpHeaders to) {
+    private static void copyHeaders(HttpHeaders from, HttpHeaders to) {
         from.forEach(header -> {
             if (!ExtensionClient.isReservedHeader(header.getKey())) {
                 to.add(header.getKey(), header.getValue());

@@ -17,7 +17,7 @@ final class ProxyBodies {
 
     private ProxyBodies() {}
 
-    static Publisher<ByteBuf> body(HttpServerRequest request) {
+    static Publisher<ByteBuf> requestBody(HttpServerRequest request) {
         HttpHeaders headers = request.requestHeaders();
         boolean any = headers.contains(HttpHeaderNames.CONTENT_LENGTH)
                 || headers.contains(HttpHeaderNames.TRANSFER_ENCODING)

@@ -5,7 +5,7 @@ import io.davit.apiserver.negotiation.NegotiatedFormat;
 import io.davit.apiserver.request.GetOptions;
 import io.davit.apiserver.request.ListOptions;
 import io.davit.apiserver.status.Statuses;
-import io.davit.apiserver.threads.Workers;
+import io.davit.apiserver.threads.WorkerPools;
 import io.davit.kinds.Subresource;
 import io.davit.model.error.ApiException;
 import io.davit.model.error.Cause;
@@ -49,8 +49,8 @@ final class ReadEndpoint {
     /** The approximate memory overhead of an object that is also in the cache. */
     private static final int OBJECT_OVERHEAD_BYTES = 200;
 
-    private final Scheduler longTaskScheduler = Schedulers.fromExecutor(Workers.LONG_TASKS);
-    private final Scheduler shortTaskScheduler = Schedulers.fromExecutor(Workers.SHORT_TASKS);
+    private final Scheduler longTaskScheduler = Schedulers.fromExecutor(WorkerPools.LONG_TASKS);
+    private final Scheduler shortTaskScheduler = Schedulers.fromExecutor(WorkerPools.SHORT_TASKS);
     private final Scheduler blockingScheduler;
     private final ResponseTransforms transforms;
     private final SubresourceEndpoint subresources;
@@ -87,7 +87,7 @@ final class ReadEndpoint {
             });
         }
         WatchCache cache = storedResource.cache();
-        if (options.exact()) {
+        if (options.isExactMatch()) {
             return runOn(request, blockingScheduler, () -> {
                 awaitRevision(request, cache, desired);
                 return response.apply(requireFound(target, getAtRevision(cache, target, desired)));
@@ -101,7 +101,7 @@ final class ReadEndpoint {
         }
         CachedObject cached = requireFound(target, cache.get(target.key()));
         boolean ready = cached.size() <= MAX_INLINE_BYTES
-                || (rendersStored(target.servedVersion())
+                || (servesStoredBytes(target.servedVersion())
                         && request.negotiation().resourceFormat().matchesStorageFormat());
         return ready ? response.apply(cached) : runOn(request, shortTaskScheduler, () -> response.apply(cached));
     }
@@ -137,7 +137,7 @@ final class ReadEndpoint {
         SelectionPredicate selection =
                 SelectionPredicate.of(servedVersion, request.info().namespace(), options);
         ListPlan plan = ListPlan.of(options);
-        boolean asStored = format.matchesStorageFormat() && rendersStored(servedVersion);
+        boolean asStored = format.matchesStorageFormat() && servesStoredBytes(servedVersion);
         Scheduler work = longTaskScheduler;
         if (servedVersion.stored().isCached()) {
             WatchCache cache = servedVersion.stored().cache();
@@ -162,8 +162,8 @@ final class ReadEndpoint {
     }
 
     /** Returns whether objects are served as their stored bytes. */
-    private static boolean rendersStored(ServedVersion servedVersion) {
-        return servedVersion.codec().view().rendersStored();
+    private static boolean servesStoredBytes(ServedVersion servedVersion) {
+        return servedVersion.codec().view().servesStoredBytes();
     }
 
     private Mono<Void> sendObject(
@@ -183,7 +183,7 @@ final class ReadEndpoint {
             SelectionPredicate selection,
             ListPlan plan,
             Snapshot page) {
-        ListMeta meta = plan.meta(page, selection);
+        ListMeta meta = plan.listMeta(page, selection);
         if (request.trail().needsResponseBody()) {
             request.trail()
                     .recordResponse(new AuditBody(
@@ -199,7 +199,7 @@ final class ReadEndpoint {
 
     private static Mono<Void> runOn(ApiRequest request, Scheduler threads, Supplier<Mono<Void>> work) {
         return Mono.defer(() -> {
-                    request.deadline().check();
+                    request.deadline().throwIfExpired();
                     return work.get();
                 })
                 .subscribeOn(threads);
@@ -213,8 +213,8 @@ final class ReadEndpoint {
 
     /** Waits for the cache to reach a revision, with upstream's timeout. */
     static void awaitRevision(ApiRequest request, WatchCache cache, long revision) {
-        if (!cache.await(revision, request.deadline().remaining(TIMEOUT))) {
-            request.deadline().check();
+        if (!cache.awaitRevision(revision, request.deadline().remaining(TIMEOUT))) {
+            request.deadline().throwIfExpired();
             throw new ApiException(
                     Reason.TIMEOUT,
                     "Timeout: Too large resource version: " + revision + ", current: " + cache.revision(),
@@ -227,7 +227,7 @@ final class ReadEndpoint {
     /** The revision, start position and limit of a list. */
     record ListPlan(
             long revision,
-            boolean exact,
+            boolean exactRevision,
             int limit,
             @Nullable ContinueToken continueToken,
             boolean anyRevision) {
@@ -259,18 +259,18 @@ final class ReadEndpoint {
             }
             long revision = options.listRevision();
             boolean any = options.resourceVersion().equals("0");
-            boolean exact = options.exact()
+            boolean exact = options.isExactMatch()
                     || (pages && revision > 0 && options.resourceVersionMatch().isEmpty());
             return new ListPlan(revision, exact, any ? 0 : limit, null, any);
         }
 
         boolean canServeFromCache(WatchCache cache) {
-            return !exact && revision <= cache.revision();
+            return !exactRevision && revision <= cache.revision();
         }
 
         Snapshot read(WatchCache cache, SelectionPredicate selection) {
             String after = continueToken == null ? null : selection.keyPrefix() + continueToken.lastKey();
-            if (!exact) {
+            if (!exactRevision) {
                 return cache.list(selection.keyPrefix(), after, limit, selection);
             }
             try {
@@ -298,7 +298,7 @@ final class ReadEndpoint {
                     new ContinueToken(-1, from.lastKey()).encode());
         }
 
-        ListMeta meta(Snapshot page, SelectionPredicate selection) {
+        ListMeta listMeta(Snapshot page, SelectionPredicate selection) {
             String next = "";
             Long remaining = null;
             if (page.hasMore() && !selection.matchesSingle()) {
@@ -307,7 +307,7 @@ final class ReadEndpoint {
                                 page.revision(),
                                 last.substring(selection.keyPrefix().length()))
                         .encode();
-                remaining = selection.hasSelector() ? null : page.remaining();
+                remaining = selection.hasSelector() ? null : page.remainingCount();
             }
             return new ListMeta(page.revision(), next, remaining);
         }

@@ -28,7 +28,7 @@ public final class RequestAuditing {
     private RequestAuditing() {}
 
     /** Returns the origin of a request, including the client addresses that proxies report. */
-    public static RequestOrigin origin(ApiRequest request) {
+    public static RequestOrigin originOf(ApiRequest request) {
         List<String> addresses = new ArrayList<>();
         for (String each : (request.header("X-Forwarded-For") + "," + request.header("X-Real-Ip")).split(",", -1)) {
             String address = each.strip();
@@ -57,7 +57,7 @@ public final class RequestAuditing {
             return;
         }
         String type = WriteRequests.mediaType(request).toLowerCase(Locale.ROOT);
-        KindCodec codec = type.equals(Protobuf.MEDIA_TYPE) ? codec(request, servedVersion) : null;
+        KindCodec codec = type.equals(Protobuf.MEDIA_TYPE) ? codecFor(request, servedVersion) : null;
         if (request.trail().logsRequestObject()
                 && (request.method().equals("POST") || request.method().equals("PUT"))) {
             Body sent = new Body(
@@ -105,7 +105,7 @@ public final class RequestAuditing {
         }
     }
 
-    private static @Nullable KindCodec codec(ApiRequest request, ServedVersion servedVersion) {
+    private static @Nullable KindCodec codecFor(ApiRequest request, ServedVersion servedVersion) {
         if (request.method().equals("DELETE")) {
             return KindCodec.of(new GroupVersionKind("", "v1", "DeleteOptions"));
         }

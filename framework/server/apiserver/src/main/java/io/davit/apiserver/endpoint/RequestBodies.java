@@ -34,18 +34,20 @@ public final class RequestBodies {
 
     static Mono<byte[]> read(ApiRequest request) {
         if (request.exchange().getRequest() instanceof LocalRequest local) {
-            return local.bytes().length > MAX_BODY_BYTES ? Mono.error(tooLarge()) : Mono.just(local.bytes());
+            return local.bodyBytes().length > MAX_BODY_BYTES
+                    ? Mono.error(tooLargeError())
+                    : Mono.just(local.bodyBytes());
         }
         HttpServerRequest netty =
                 ServerHttpRequestDecorator.getNativeRequest(request.exchange().getRequest());
         long announced = request.exchange().getRequest().getHeaders().getContentLength();
         if (announced > MAX_BODY_BYTES) {
-            return Mono.error(tooLarge());
+            return Mono.error(tooLargeError());
         }
         Attribute<Boolean> awaited = ((Connection) netty).channel().attr(BODY_PENDING);
         awaited.set(true);
         return netty.receive()
-                .collect(() -> new Body((int) announced), Body::add)
+                .collect(() -> new Body((int) announced), Body::append)
                 .doOnTerminate(() -> awaited.set(false))
                 .map(Body::bytes)
                 .timeout(
@@ -72,10 +74,10 @@ public final class RequestBodies {
             this.bytes = new byte[Math.clamp(announced, 0, MAX_INITIAL_CAPACITY)];
         }
 
-        void add(ByteBuf part) {
+        void append(ByteBuf part) {
             int more = part.readableBytes();
             if (more > MAX_BODY_BYTES - length) {
-                throw tooLarge();
+                throw tooLargeError();
             }
             if (more > bytes.length - length) {
                 bytes = Arrays.copyOf(bytes, Math.max(length + more, Math.min(MAX_BODY_BYTES, 2 * length)));
@@ -89,7 +91,7 @@ public final class RequestBodies {
         }
     }
 
-    private static ApiException tooLarge() {
+    private static ApiException tooLargeError() {
         return new ApiException(
                 Reason.REQUEST_ENTITY_TOO_LARGE, "Request entity too large: limit is " + MAX_BODY_BYTES);
     }

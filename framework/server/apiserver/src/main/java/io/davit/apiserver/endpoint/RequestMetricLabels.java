@@ -29,23 +29,24 @@ public final class RequestMetricLabels {
         request.measurement()
                 .begin(
                         servedVersion == null || !hasSubresource(servedVersion, info.subresource())
-                                ? RequestMeters.ofUnserved(verb(request))
-                                : meters(request, servedVersion));
+                                ? RequestMeters.ofUnserved(verbLabel(request))
+                                : metersFor(request, servedVersion));
     }
 
     private static boolean hasSubresource(ServedVersion servedVersion, String subresource) {
         return subresource.isEmpty() || servedVersion.definition().subresource(subresource) != null;
     }
 
-    static RequestMeters meters(ApiRequest request, ServedVersion servedVersion) {
+    static RequestMeters metersFor(ApiRequest request, ServedVersion servedVersion) {
         RequestInfo info = request.info();
-        boolean dryRun = !info.readOnly() && !request.query().first("dryRun").isEmpty();
-        String verb = ConnectEndpoint.SUBRESOURCES.contains(info.subresource()) ? "CONNECT" : verb(request);
+        boolean dryRun =
+                !info.readOnly() && !request.query().firstValue("dryRun").isEmpty();
+        String verb = ConnectEndpoint.SUBRESOURCES.contains(info.subresource()) ? "CONNECT" : verbLabel(request);
         return RequestMeters.of(verb, info, servedVersion, dryRun);
     }
 
     /** Returns the verb used in metrics. */
-    static String verb(ApiRequest request) {
+    static String verbLabel(ApiRequest request) {
         String verb = request.info().verb();
         return RequestMeters.verb(
                 verb, verb.equals("patch") && WriteRequests.mediaType(request).equals(MediaTypes.APPLY_PATCH));

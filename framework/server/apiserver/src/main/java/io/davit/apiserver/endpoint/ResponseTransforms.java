@@ -4,7 +4,7 @@ import io.davit.apiserver.negotiation.Encoding;
 import io.davit.apiserver.negotiation.NegotiatedFormat;
 import io.davit.apiserver.negotiation.ResponseSerializer;
 import io.davit.apiserver.negotiation.Transform;
-import io.davit.apiserver.threads.Workers;
+import io.davit.apiserver.threads.WorkerPools;
 import io.davit.apiserver.transform.ObjectVersions;
 import io.davit.apiserver.transform.Transformer;
 import io.davit.kinds.ResourceDefinition;
@@ -36,7 +36,7 @@ final class ResponseTransforms {
     private static final int STREAMING_THRESHOLD = 1_000;
 
     private static final int PREFETCH_CHUNKS = 4;
-    private static final Scheduler LONG_TASK_SCHEDULER = Schedulers.fromExecutor(Workers.LONG_TASKS);
+    private static final Scheduler LONG_TASK_SCHEDULER = Schedulers.fromExecutor(WorkerPools.LONG_TASKS);
 
     private final Clock clock;
 
@@ -51,10 +51,10 @@ final class ResponseTransforms {
         }
         ObjectNode rendered = Json.parseObject(json);
         // the printer columns of a custom resource belong to the requested version
-        ObjectNode printed = servedVersion.definition().custom()
+        ObjectNode printed = servedVersion.definition().isCustomResource()
                 ? rendered
                 : servedVersion.codec().workingToStored(servedVersion.codec().servedToWorking(Json.parseObject(json)));
-        return transformer(request, servedVersion, format.transform())
+        return transformerFor(request, servedVersion, format.transform())
                 .transformObject(new ObjectVersions(rendered, printed));
     }
 
@@ -67,27 +67,28 @@ final class ResponseTransforms {
             NegotiatedFormat format) {
         ChunkedBody body = new ChunkedBody();
         boolean plain = format.transform() instanceof Transform.None;
-        Transformer transformer = transformer(request, servedVersion, format.transform());
+        Transformer transformer = transformerFor(request, servedVersion, format.transform());
         if (!transformer.isStreamable(objects)) {
-            body.add(
+            body.append(
                     ResponseSerializer.serialize(transformList(request, servedVersion, meta, objects, format), format));
         } else {
-            ObjectNode frame =
-                    plain ? emptyList(servedVersion.definition(), meta) : transformer.emptyList(metadata(meta, false));
+            ObjectNode frame = plain
+                    ? emptyList(servedVersion.definition(), meta)
+                    : transformer.emptyList(listMetadata(meta, false));
             if (format.encoding() == Encoding.PROTOBUF) {
                 GroupVersionKind kind = plain
                         ? servedVersion.definition().kind()
-                        : GroupVersion.parse(version(frame)).kind("PartialObjectMetadata");
+                        : GroupVersion.parse(apiVersionOf(frame)).kind("PartialObjectMetadata");
                 frame.remove("items");
                 ServedObjects items = servedVersion.render(objects);
                 return sendProtobuf(request, format, new ProtobufList(frame, kind, items, items::length));
             }
             ChunkedListEncoder list = new ChunkedListEncoder(
-                    frame, objects.size(), elements(servedVersion, objects, transformer, format), format);
+                    frame, objects.size(), elementRenderer(servedVersion, objects, transformer, format), format);
             if (objects.size() > STREAMING_THRESHOLD) {
                 return stream(request, format, list);
             }
-            IntStream.range(0, list.chunkCount()).mapToObj(list::encodeChunk).forEach(body::add);
+            IntStream.range(0, list.chunkCount()).mapToObj(list::encodeChunk).forEach(body::append);
         }
         return Responses.writeChunks(request, format.contentType(), body.length(), body.drain());
     }
@@ -98,8 +99,8 @@ final class ResponseTransforms {
                 ? Flux.range(0, list.chunkCount()).map(list::chunk)
                 : encodeAhead(list.chunkCount(), list::chunk);
         return parts.reduce(0L, (sum, part) -> sum + part.length).flatMap(itemBytes -> {
-            byte[] head = list.head(itemBytes);
-            byte[] tail = list.tail();
+            byte[] head = list.encodeHead(itemBytes);
+            byte[] tail = list.encodeTail();
             return Responses.writeChunks(
                     request,
                     format.contentType(),
@@ -124,15 +125,15 @@ final class ResponseTransforms {
                         1);
     }
 
-    private static String version(ObjectNode frame) {
-        return frame.path("apiVersion").asString("");
+    private static String apiVersionOf(ObjectNode emptyList) {
+        return emptyList.path("apiVersion").asString("");
     }
 
-    private static IntFunction<ObjectNode> elements(
+    private static IntFunction<ObjectNode> elementRenderer(
             ServedVersion servedVersion, List<CachedObject> objects, Transformer transformer, NegotiatedFormat format) {
         boolean copies = transformer.includesOnlyMetadata() && format.encoding() == Encoding.JSON && !format.pretty();
         List<byte[]> rendered = servedVersion.render(objects);
-        return index -> transformer.element(
+        return index -> transformer.toListElement(
                 copies
                         ? ObjectVersions.ofMetadata(servedVersion, objects.get(index), rendered.get(index))
                         : ObjectVersions.of(servedVersion, objects.get(index), rendered.get(index)));
@@ -143,7 +144,7 @@ final class ResponseTransforms {
         ObjectNode list = Json.object()
                 .put("kind", definition.listKind())
                 .put("apiVersion", definition.groupVersion().toString());
-        list.set("metadata", metadata(meta, definition.custom()));
+        list.set("metadata", listMetadata(meta, definition.isCustomResource()));
         list.putArray("items");
         return list;
     }
@@ -156,14 +157,14 @@ final class ResponseTransforms {
             NegotiatedFormat format) {
         ResourceDefinition definition = servedVersion.definition();
         if (!(format.transform() instanceof Transform.None)) {
-            return transformer(request, servedVersion, format.transform())
-                    .transformList(metadata(meta, false), toVersions(servedVersion, objects));
+            return transformerFor(request, servedVersion, format.transform())
+                    .transformList(listMetadata(meta, false), toVersions(servedVersion, objects));
         }
         ObjectNode list = emptyList(definition, meta);
         ArrayNode items = list.withArrayProperty("items");
         for (byte[] json : servedVersion.render(objects)) {
             ObjectNode item = Json.parseObject(json);
-            if (!definition.custom()) {
+            if (!definition.isCustomResource()) {
                 item.remove("kind");
                 item.remove("apiVersion");
             }
@@ -173,7 +174,7 @@ final class ResponseTransforms {
     }
 
     /** Returns the transformer for the events of a watch. */
-    Transformer transformer(ApiRequest request, ServedVersion servedVersion, Transform transform) {
+    Transformer transformerFor(ApiRequest request, ServedVersion servedVersion, Transform transform) {
         ResourceDefinition definition = servedVersion.definition();
         return Transformer.of(transform, request.query(), definition.kind().kind(), definition.table(), clock);
     }
@@ -188,7 +189,7 @@ final class ResponseTransforms {
     }
 
     /** The metadata of a list. */
-    private static ObjectNode metadata(ListMeta meta, boolean always) {
+    private static ObjectNode listMetadata(ListMeta meta, boolean always) {
         ObjectNode node = Json.object().put("resourceVersion", Long.toString(meta.revision()));
         if (always || !meta.continueToken().isEmpty()) {
             node.put("continue", meta.continueToken());

@@ -152,7 +152,7 @@ public final class Responses {
                             HttpHeaders.RETRY_AFTER,
                             Integer.toString(rejection.details().retryAfterSeconds()));
         }
-        return writeTree(request, rejection.code(), Statuses.of(rejection), format);
+        return writeTree(request, rejection.code(), Statuses.fromException(rejection), format);
     }
 
     /** Writes an error for a request that could not be parsed. */
@@ -161,8 +161,8 @@ public final class Responses {
         ServerHttpResponse response = exchange.getResponse();
         response.setStatusCode(HttpStatusCode.valueOf(rejection.code()));
         response.getHeaders().set(HttpHeaders.CONTENT_TYPE, format.contentType());
-        return response.writeWith(
-                Mono.just(response.bufferFactory().wrap(ResponseSerializer.serialize(Statuses.of(rejection), format))));
+        return response.writeWith(Mono.just(response.bufferFactory()
+                .wrap(ResponseSerializer.serialize(Statuses.fromException(rejection), format))));
     }
 
     /** Sets the status code and headers, including warnings. */
@@ -173,7 +173,7 @@ public final class Responses {
         headers.set(HttpHeaders.CONTENT_TYPE, contentType);
         headers.set(HttpHeaders.CACHE_CONTROL, "no-cache, private");
         if (!request.warnings().isEmpty()) {
-            headers.addAll(HttpHeaders.WARNING, WarningHeaders.headers(request.warnings()));
+            headers.addAll(HttpHeaders.WARNING, WarningHeaders.toHeaderValues(request.warnings()));
         }
         return response;
     }

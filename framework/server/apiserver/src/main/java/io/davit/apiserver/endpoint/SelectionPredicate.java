@@ -86,7 +86,7 @@ public final class SelectionPredicate implements Predicate<CachedObject> {
     private void validateField(String field) {
         ResourceDefinition definition = servedVersion.definition();
         boolean hasCustomFields =
-                definition.custom() || !servedVersion.fields().all().isEmpty();
+                definition.isCustomResource() || !servedVersion.fields().all().isEmpty();
         boolean namespace =
                 field.equals("metadata.namespace") && (servedVersion.stored().namespaced() || !hasCustomFields);
         if (field.equals("metadata.name") || namespace || servedVersion.fields().contains(field)) {
@@ -98,7 +98,7 @@ public final class SelectionPredicate implements Predicate<CachedObject> {
         }
         GroupVersionKind kind = definition.kind();
         throw ApiException.badRequest(
-                switch (definition.custom() ? "" : kind.kind()) {
+                switch (definition.isCustomResource() ? "" : kind.kind()) {
                     case "Job" -> "field label " + Json.quote(field) + " not supported for Job";
                     case "ResourceSlice" ->
                         "field label not supported for " + kind.apiVersion() + ", Kind=ResourceSlice: " + field;

@@ -47,7 +47,7 @@ final class SubresourceEndpoint {
 
     /** Serves a GET of an object's scale. */
     Mono<Void> get(ApiRequest request, ResourceTarget target, CachedObject cached) {
-        return respondWithScale(request, 200, registry.scales().of(target, cached));
+        return respondWithScale(request, 200, registry.scales().renderScale(target, cached));
     }
 
     /** PUT or PATCH of a scale. */
@@ -58,7 +58,8 @@ final class SubresourceEndpoint {
 
     private WriteResult performWrite(ApiRequest request, ResourceTarget target, byte[] body) {
         if (!request.method().equals("PATCH")) {
-            return registry.scales().replace(target, WriteRequests.body(request, target, body), updateOptions(request));
+            return registry.scales()
+                    .replace(target, WriteRequests.toBody(request, target, body), updateOptions(request));
         }
         if (WriteRequests.mediaType(request).equals(MediaTypes.APPLY_PATCH)) {
             PatchOptions query = PatchOptions.parse(request.query(), true);
@@ -73,19 +74,19 @@ final class SubresourceEndpoint {
     Mono<Void> create(ApiRequest request, ResourceTarget target, byte[] body) {
         CreateOptions query = CreateOptions.parse(request.query());
         WriteOptions options =
-                WriteRequests.options(request, query.dryRun(), query.fieldValidation(), query.fieldManager());
+                WriteRequests.writeOptions(request, query.dryRun(), query.fieldValidation(), query.fieldManager());
         switch (target.subresource()) {
             case "token" -> {
                 NegotiatedFormat format = request.negotiation().untransformedFormat();
                 return Responses.writeTree(
                         request,
                         201,
-                        tokens.create(target, WriteRequests.body(request, target, body), options),
+                        tokens.create(target, WriteRequests.toBody(request, target, body), options),
                         format);
             }
             case "binding" ->
-                registry.binding().bind(target, target, WriteRequests.body(request, target, body), options);
-            case "eviction" -> registry.eviction().evict(target, WriteRequests.body(request, target, body), options);
+                registry.binding().bind(target, target, WriteRequests.toBody(request, target, body), options);
+            case "eviction" -> registry.eviction().evict(target, WriteRequests.toBody(request, target, body), options);
             default -> throw Statuses.pathNotFound();
         }
         return respondCreated(request);
@@ -95,8 +96,8 @@ final class SubresourceEndpoint {
     Mono<Void> bind(ApiRequest request, ResourceTarget bindings, ResourceTarget pods, byte[] body) {
         CreateOptions query = CreateOptions.parse(request.query());
         WriteOptions options =
-                WriteRequests.options(request, query.dryRun(), query.fieldValidation(), query.fieldManager());
-        registry.binding().bind(bindings, pods, WriteRequests.body(request, pods, body), options);
+                WriteRequests.writeOptions(request, query.dryRun(), query.fieldValidation(), query.fieldManager());
+        registry.binding().bind(bindings, pods, WriteRequests.toBody(request, pods, body), options);
         return respondCreated(request);
     }
 
@@ -117,11 +118,11 @@ final class SubresourceEndpoint {
     }
 
     private static WriteOptions patchOptions(ApiRequest request, PatchOptions query) {
-        return WriteRequests.options(request, query.dryRun(), query.fieldValidation(), query.fieldManager());
+        return WriteRequests.writeOptions(request, query.dryRun(), query.fieldValidation(), query.fieldManager());
     }
 
     private static WriteOptions updateOptions(ApiRequest request) {
         UpdateOptions query = UpdateOptions.parse(request.query());
-        return WriteRequests.options(request, query.dryRun(), query.fieldValidation(), query.fieldManager());
+        return WriteRequests.writeOptions(request, query.dryRun(), query.fieldValidation(), query.fieldManager());
     }
 }

@@ -20,12 +20,12 @@ final class WarningHeaders {
      * Returns the header values without duplicates. If the total is too long, warnings are truncated and the last ones
      * dropped, as in kube-apiserver.
      */
-    static List<String> headers(List<String> warnings) {
+    static List<String> toHeaderValues(List<String> warnings) {
         Set<String> texts = new LinkedHashSet<>(List.copyOf(warnings));
         texts.remove("");
         long all = texts.stream().mapToLong(WarningHeaders::length).sum();
         if (all <= MAX_TOTAL_LENGTH) {
-            return texts.stream().map(WarningHeaders::header).toList();
+            return texts.stream().map(WarningHeaders::formatHeader).toList();
         }
         List<String> headers = new ArrayList<>();
         long totalLength = 0;
@@ -36,7 +36,7 @@ final class WarningHeaders {
             String cut = length(text) <= MAX_WARNING_LENGTH
                     ? text
                     : text.substring(0, text.offsetByCodePoints(0, MAX_WARNING_LENGTH));
-            headers.add(header(cut));
+            headers.add(formatHeader(cut));
             totalLength += length(cut);
         }
         return headers;
@@ -46,7 +46,7 @@ final class WarningHeaders {
         return text.codePointCount(0, text.length());
     }
 
-    private static String header(String text) {
+    private static String formatHeader(String text) {
         StringBuilder quoted = new StringBuilder("299 - \"");
         text.codePoints().forEach(c -> {
             if (c == '"' || c == '\\') {

@@ -122,7 +122,7 @@ final class WatchEndpoint {
                 : new TransformingWatchEncoder(
                         servedVersion,
                         format.encoding(),
-                        transforms.transformer(request, servedVersion, format.transform()));
+                        transforms.transformerFor(request, servedVersion, format.transform()));
     }
 
     /** Determines the starting point of the watch. */

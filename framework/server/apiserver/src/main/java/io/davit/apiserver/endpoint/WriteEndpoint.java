@@ -96,8 +96,8 @@ final class WriteEndpoint {
         NegotiatedFormat format = request.negotiation().untransformedFormat();
         CreateOptions query = CreateOptions.parse(request.query());
         WriteOptions options =
-                WriteRequests.options(request, query.dryRun(), query.fieldValidation(), query.fieldManager());
-        ObjectNode review = registry.writer().read(target, WriteRequests.body(request, target, bytes), options);
+                WriteRequests.writeOptions(request, query.dryRun(), query.fieldValidation(), query.fieldManager());
+        ObjectNode review = registry.writer().decodeBody(target, WriteRequests.toBody(request, target, bytes), options);
         return Responses.writeTree(
                 request, 201, reviews.evaluate(review, request.caller(), target.namespace()), format);
     }
@@ -116,12 +116,12 @@ final class WriteEndpoint {
         }
         CreateOptions query = CreateOptions.parse(request.query());
         WriteOptions options =
-                WriteRequests.options(request, query.dryRun(), query.fieldValidation(), query.fieldManager());
+                WriteRequests.writeOptions(request, query.dryRun(), query.fieldValidation(), query.fieldManager());
         return respond(
                 request,
                 target,
                 format,
-                registry.writer().create(target, WriteRequests.body(request, target, bytes), options));
+                registry.writer().create(target, WriteRequests.toBody(request, target, bytes), options));
     }
 
     /** Returns the pods resource that a namespace's {@code bindings} refer to. */
@@ -141,8 +141,8 @@ final class WriteEndpoint {
         }
         UpdateOptions query = UpdateOptions.parse(request.query());
         WriteOptions options =
-                WriteRequests.options(request, query.dryRun(), query.fieldValidation(), query.fieldManager());
-        var objectUpdater = ObjectUpdaters.replace(target, WriteRequests.body(request, target, bytes), options);
+                WriteRequests.writeOptions(request, query.dryRun(), query.fieldValidation(), query.fieldManager());
+        var objectUpdater = ObjectUpdaters.replace(target, WriteRequests.toBody(request, target, bytes), options);
         return respond(
                 request,
                 target,
@@ -164,7 +164,7 @@ final class WriteEndpoint {
         Patch patch = Patch.parse(type, bytes, target.servedVersion());
         PatchOptions query = PatchOptions.parse(request.query(), false);
         WriteOptions options =
-                WriteRequests.options(request, query.dryRun(), query.fieldValidation(), query.fieldManager());
+                WriteRequests.writeOptions(request, query.dryRun(), query.fieldValidation(), query.fieldManager());
         var objectUpdater = ObjectUpdaters.patch(target, patch, options);
         return respond(
                 request,
@@ -176,7 +176,7 @@ final class WriteEndpoint {
     private Mono<Void> apply(ApiRequest request, ResourceTarget target, NegotiatedFormat format, byte[] bytes) {
         PatchOptions query = PatchOptions.parse(request.query(), true);
         WriteOptions options =
-                WriteRequests.options(request, query.dryRun(), query.fieldValidation(), query.fieldManager());
+                WriteRequests.writeOptions(request, query.dryRun(), query.fieldValidation(), query.fieldManager());
         return respond(
                 request,
                 target,
@@ -187,10 +187,10 @@ final class WriteEndpoint {
     private Mono<Void> delete(ApiRequest request, ResourceTarget target, byte[] bytes) {
         NegotiatedFormat format = request.negotiation().resourceFormat();
         requireWriteVerb(target, "delete");
-        DeleteOptions query = WriteRequests.deleteOptions(request, bytes);
+        DeleteOptions query = WriteRequests.parseDeleteOptions(request, bytes);
         DeleteResult deleteResult = query.ignoreReadError()
                 ? deleteUnreadable(request, target)
-                : registry.deleter().delete(target, toDeleteRequest(query), options(request, query));
+                : registry.deleter().delete(target, toDeleteRequest(query), writeOptions(request, query));
         byte[] json = deleteResult.json();
         if (json != null) {
             // upstream returns 202 for a pending deletion only with the legacy orphanDependents=false
@@ -231,13 +231,13 @@ final class WriteEndpoint {
         NegotiatedFormat format = request.negotiation().resourceFormat();
         ListOptions list = ListOptions.parse(request.query(), false);
         SelectionPredicate selection = SelectionPredicate.of(servedVersion, target.namespace(), list);
-        DeleteOptions query = WriteRequests.deleteOptions(request, bytes).forCollection();
+        DeleteOptions query = WriteRequests.parseDeleteOptions(request, bytes).forCollection();
         // with a limit or a continue token, only one page is deleted
         ReadEndpoint.ListPlan plan = ReadEndpoint.ListPlan.forDeleteCollection(list);
         ReadEndpoint.awaitRevision(request, servedVersion.stored().cache(), plan.revision());
         Snapshot snapshot = plan.read(servedVersion.stored().cache(), selection);
-        registry.deleter().deleteAll(target, snapshot.objects(), toDeleteRequest(query), options(request, query));
-        ListMeta meta = plan.meta(snapshot, selection);
+        registry.deleter().deleteAll(target, snapshot.objects(), toDeleteRequest(query), writeOptions(request, query));
+        ListMeta meta = plan.listMeta(snapshot, selection);
         if (format.matchesStorageFormat() && !request.trail().needsResponseBody()) {
             ListBody body = ListBody.of(servedVersion, meta, snapshot.objects());
             return Responses.writeChunks(request, format.contentType(), body.length(), body.chunks());
@@ -281,11 +281,11 @@ final class WriteEndpoint {
     private static DeleteRequest toDeleteRequest(DeleteOptions query) {
         return new DeleteRequest(
                 query.gracePeriodSeconds(),
-                propagation(query),
+                propagationPolicy(query),
                 new Precondition(nullToEmpty(query.uid()), nullToEmpty(query.resourceVersion())));
     }
 
-    private static DeleteRequest.@Nullable Propagation propagation(DeleteOptions query) {
+    private static DeleteRequest.@Nullable Propagation propagationPolicy(DeleteOptions query) {
         Boolean orphan = query.orphanDependents();
         if (orphan != null) {
             return orphan ? DeleteRequest.Propagation.ORPHAN : DeleteRequest.Propagation.BACKGROUND;
@@ -294,7 +294,7 @@ final class WriteEndpoint {
         return policy == null ? null : DeleteRequest.Propagation.valueOf(policy.toUpperCase(Locale.ROOT));
     }
 
-    private static WriteOptions options(ApiRequest request, DeleteOptions query) {
+    private static WriteOptions writeOptions(ApiRequest request, DeleteOptions query) {
         return new WriteOptions(
                 query.dryRun(),
                 FieldValidation.IGNORE,

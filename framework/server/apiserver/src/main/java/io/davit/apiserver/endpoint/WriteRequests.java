@@ -45,19 +45,19 @@ final class WriteRequests {
         return type.isEmpty() || type.endsWith("json");
     }
 
-    static Body body(ApiRequest request, ResourceTarget target, byte[] bytes) {
-        return new Body(bytes, format(request, target.servedVersion()));
+    static Body toBody(ApiRequest request, ResourceTarget target, byte[] bytes) {
+        return new Body(bytes, bodyFormat(request, target.servedVersion()));
     }
 
     /** Returns the body's format. Custom resources do not support protobuf. */
-    static Body.Format format(ApiRequest request, ServedVersion servedVersion) {
+    static Body.Format bodyFormat(ApiRequest request, ServedVersion servedVersion) {
         Encoding encoding = MediaTypes.bodyEncoding(request.header("Content-Type"));
         return switch (encoding) {
             case JSON -> Body.Format.JSON;
             case YAML -> Body.Format.YAML;
             case PROTOBUF -> {
-                if (servedVersion.definition().custom()) {
-                    throw MediaTypes.unsupported(MediaTypes.CUSTOM_RESOURCE_BODY_TYPES);
+                if (servedVersion.definition().isCustomResource()) {
+                    throw MediaTypes.unsupportedMediaType(MediaTypes.CUSTOM_RESOURCE_BODY_TYPES);
                 }
                 yield Body.Format.PROTOBUF;
             }
@@ -65,7 +65,7 @@ final class WriteRequests {
     }
 
     /** Reads the options from the body in any encoding, or from the query if there is no body. */
-    static DeleteOptions deleteOptions(ApiRequest request, byte[] bytes) {
+    static DeleteOptions parseDeleteOptions(ApiRequest request, byte[] bytes) {
         if (bytes.length == 0) {
             return DeleteOptions.parse(request.query());
         }
@@ -91,7 +91,8 @@ final class WriteRequests {
         }
     }
 
-    static WriteOptions options(ApiRequest request, boolean dryRun, FieldValidation validation, String fieldManager) {
+    static WriteOptions writeOptions(
+            ApiRequest request, boolean dryRun, FieldValidation validation, String fieldManager) {
         return new WriteOptions(
                 dryRun,
                 validation,
@@ -106,13 +107,13 @@ final class WriteRequests {
     /** Returns the options as sent, for admission policies. */
     private static ObjectNode rawOptions(ApiRequest request) {
         ObjectNode sent = Json.object();
-        List<String> dryRun = request.query().all("dryRun");
+        List<String> dryRun = request.query().allValues("dryRun");
         if (!dryRun.isEmpty()) {
             ArrayNode list = sent.putArray("dryRun");
             dryRun.forEach(list::add);
         }
         for (String text : List.of("fieldManager", "fieldValidation")) {
-            String value = request.query().first(text);
+            String value = request.query().firstValue(text);
             if (!value.isEmpty()) {
                 sent.put(text, value);
             }

@@ -51,7 +51,7 @@ public final class DataDirectory implements AutoCloseable {
             rejectForeignDirectory(path, option);
             return new DataDirectory(path, lock(path, option));
         } catch (IOException e) {
-            throw new UnusableFileException("cannot use the data directory " + path + ": " + describe(e), e);
+            throw new UnusableFileException("cannot use the data directory " + path + ": " + describeError(e), e);
         }
     }
 
@@ -72,7 +72,7 @@ public final class DataDirectory implements AutoCloseable {
         try {
             lockFile.close();
         } catch (IOException e) {
-            throw new UnusableFileException("cannot release the data directory " + path + ": " + describe(e), e);
+            throw new UnusableFileException("cannot release the data directory " + path + ": " + describeError(e), e);
         }
     }
 
@@ -124,7 +124,7 @@ public final class DataDirectory implements AutoCloseable {
     }
 
     /** Returns a readable description of an I/O error. */
-    public static String describe(IOException e) {
+    public static String describeError(IOException e) {
         return switch (e) {
             case AccessDeniedException denied -> "permission denied on " + denied.getFile();
             case FileAlreadyExistsException file -> file.getFile() + " is a file";

@@ -18,18 +18,19 @@ public final class ReloadingFile<T> implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(ReloadingFile.class);
 
     private final String name;
-    private final Supplier<String> file;
+    private final Supplier<String> contentSupplier;
     private final Function<String, T> reader;
     private final Thread poller;
     private volatile Content<T> current;
 
     private record Content<T>(String text, T value) {}
 
-    private ReloadingFile(String name, Supplier<String> file, Function<String, T> reader, Duration interval) {
+    private ReloadingFile(
+            String name, Supplier<String> contentSupplier, Function<String, T> reader, Duration interval) {
         this.name = name;
-        this.file = file;
+        this.contentSupplier = contentSupplier;
         this.reader = reader;
-        this.current = read(file.get());
+        this.current = read(contentSupplier.get());
         this.poller = Thread.ofVirtual().name("follow " + name).unstarted(() -> poll(interval));
     }
 
@@ -77,7 +78,7 @@ public final class ReloadingFile<T> implements AutoCloseable {
     private String reload(String rejected) {
         String text = "";
         try {
-            text = file.get();
+            text = contentSupplier.get();
             if (!text.equals(current.text) && !text.equals(rejected)) {
                 current = read(text);
                 LOG.info("reloaded the {}", name);

@@ -62,7 +62,7 @@ public final class Flow {
      */
     public @Nullable Seat tryAcquire(int width) {
         if (exempt) {
-            meters.dispatched.increment();
+            meters.dispatchedRequests.increment();
             return Seat.NONE;
         }
         return level.tryAcquire(meters, width);

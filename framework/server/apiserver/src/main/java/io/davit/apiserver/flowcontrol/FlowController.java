@@ -36,8 +36,8 @@ public final class FlowController implements AutoCloseable {
     private final Catalog catalog;
     private final int totalSeats;
     private final Duration timeout;
-    private final ServedVersion schemas;
-    private final ServedVersion levels;
+    private final ServedVersion flowSchemas;
+    private final ServedVersion priorityLevels;
     private final Map<String, PriorityLevel> levelsByName = new HashMap<>();
     private volatile Config config = new Config(-1, -1, List.of(), List.of(), List.of());
     private volatile long lastRedistribution = System.nanoTime();
@@ -58,8 +58,8 @@ public final class FlowController implements AutoCloseable {
         this.catalog = catalog;
         this.totalSeats = totalSeats;
         this.timeout = timeout;
-        this.schemas = servedVersion("flowschemas");
-        this.levels = servedVersion("prioritylevelconfigurations");
+        this.flowSchemas = servedVersion("flowschemas");
+        this.priorityLevels = servedVersion("prioritylevelconfigurations");
         config();
     }
 
@@ -73,7 +73,7 @@ public final class FlowController implements AutoCloseable {
     }
 
     /** Returns the flow of the first matching FlowSchema. */
-    public Flow of(Caller caller, RequestInfo request) {
+    public Flow classify(Caller caller, RequestInfo request) {
         List<Flow> flows = config().flows();
         for (Flow flow : flows) {
             if (flow.matches(caller, request)) {
@@ -98,22 +98,22 @@ public final class FlowController implements AutoCloseable {
 
     private Config config() {
         Config existing = config;
-        return existing.schemaChanges() == cache(schemas).changeCount()
-                        && existing.levelChanges() == cache(levels).changeCount()
+        return existing.schemaChanges() == cacheOf(flowSchemas).changeCount()
+                        && existing.levelChanges() == cacheOf(priorityLevels).changeCount()
                 ? existing
                 : readConfig();
     }
 
-    private static WatchCache cache(ServedVersion servedVersion) {
+    private static WatchCache cacheOf(ServedVersion servedVersion) {
         return servedVersion.stored().cache();
     }
 
     private synchronized Config readConfig() {
-        long schemaChanges = cache(schemas).changeCount();
-        long levelChanges = cache(levels).changeCount();
+        long schemaChanges = cacheOf(flowSchemas).changeCount();
+        long levelChanges = cacheOf(priorityLevels).changeCount();
         Map<String, PriorityLevelSpec> specs =
                 new HashMap<>(Map.of(PriorityLevelSpec.CATCH_ALL.name(), PriorityLevelSpec.CATCH_ALL));
-        objects(levels).stream()
+        listObjects(priorityLevels).stream()
                 .map(each -> PriorityLevelSpec.of(each.tree()))
                 .forEach(each -> specs.put(each.name(), each));
         levelsByName.keySet().retainAll(specs.keySet());
@@ -121,13 +121,13 @@ public final class FlowController implements AutoCloseable {
                 .computeIfAbsent(name, any -> new PriorityLevel(spec))
                 .setSpec(spec));
 
-        List<Flow> flows = new ArrayList<>(objects(schemas).stream()
+        List<Flow> flows = new ArrayList<>(listObjects(flowSchemas).stream()
                 .map(each -> FlowSchema.of(each.tree()))
                 .sorted(FlowSchema.ORDER)
-                .filter(schema -> levelsByName.containsKey(schema.level()))
-                .map(this::flow)
+                .filter(schema -> levelsByName.containsKey(schema.priorityLevel()))
+                .map(this::newFlow)
                 .toList());
-        flows.add(flow(new FlowSchema("catch-all", "", PriorityLevelSpec.CATCH_ALL.name(), 0, "ByUser", List.of())));
+        flows.add(newFlow(new FlowSchema("catch-all", "", PriorityLevelSpec.CATCH_ALL.name(), 0, "ByUser", List.of())));
 
         long all = specs.values().stream().mapToLong(PriorityLevelSpec::shares).sum();
         List<PriorityLevel> limitedLevels = levelsByName.values().stream()
@@ -139,17 +139,18 @@ public final class FlowController implements AutoCloseable {
         config = new Config(schemaChanges, levelChanges, List.copyOf(flows), limitedLevels, shares);
         updateGauges(limitedLevels, shares);
         for (int i = 0; i < shares.size(); i++) {
-            limitedLevels.get(i).setSeats(shares.get(i).nominal());
+            limitedLevels.get(i).setSeatLimit(shares.get(i).nominal());
         }
         return config;
     }
 
-    private Flow flow(FlowSchema schema) {
-        return new Flow(schema, Objects.requireNonNull(levelsByName.get(schema.level())), this::redistributeSeats);
+    private Flow newFlow(FlowSchema schema) {
+        return new Flow(
+                schema, Objects.requireNonNull(levelsByName.get(schema.priorityLevel())), this::redistributeSeats);
     }
 
-    private static List<CachedObject> objects(ServedVersion servedVersion) {
-        return cache(servedVersion).list(servedVersion.stored().prefix()).objects();
+    private static List<CachedObject> listObjects(ServedVersion servedVersion) {
+        return cacheOf(servedVersion).list(servedVersion.stored().prefix()).objects();
     }
 
     /** Redistributes the seats. Runs only when a request finds no free seat. */
@@ -168,14 +169,14 @@ public final class FlowController implements AutoCloseable {
                 limitedLevels.stream().mapToDouble(PriorityLevel::seatDemand).toArray();
         int[] now = SeatLimits.allocate(config.seatLimits(), peaks, needs);
         for (int i = 0; i < now.length; i++) {
-            limitedLevels.get(i).setSeats(now[i]);
+            limitedLevels.get(i).setSeatLimit(now[i]);
         }
     }
 
     /** Removes this server's seats from the metrics, which all servers in the JVM share. */
     @Override
     public synchronized void close() {
-        levelsByName.values().forEach(level -> level.setSeats(0));
+        levelsByName.values().forEach(level -> level.setSeatLimit(0));
     }
 
     private static void updateGauges(List<PriorityLevel> limitedLevels, List<SeatLimits> shares) {

@@ -7,42 +7,42 @@ import java.util.concurrent.atomic.LongAdder;
 /** The metrics of one FlowSchema in one priority level. */
 final class FlowMeters {
 
-    final LongAdder dispatched;
-    final LongAdder waiting;
+    final LongAdder dispatchedRequests;
+    final LongAdder waitingRequests;
     final Distribution waitDuration;
     final Distribution rejectedWaitDuration;
 
     private final String level;
     private final String schema;
-    private final LongAdder executing;
-    private final LongAdder seats;
+    private final LongAdder executingRequests;
+    private final LongAdder executingSeats;
     private final Distribution executionDuration;
 
     FlowMeters(String level, String schema) {
         this.level = level;
         this.schema = schema;
-        this.dispatched = FlowMetrics.DISPATCHED.withLabels(level, schema);
-        this.waiting = FlowMetrics.WAITING.withLabels(level, schema);
+        this.dispatchedRequests = FlowMetrics.DISPATCHED_REQUESTS.withLabels(level, schema);
+        this.waitingRequests = FlowMetrics.WAITING_REQUESTS.withLabels(level, schema);
         this.waitDuration = FlowMetrics.WAIT_DURATION.withLabels(level, schema, "true");
         this.rejectedWaitDuration = FlowMetrics.WAIT_DURATION.withLabels(level, schema, "false");
-        this.executing = FlowMetrics.EXECUTING.withLabels(level, schema);
-        this.seats = FlowMetrics.EXECUTING_SEATS.withLabels(level, schema);
+        this.executingRequests = FlowMetrics.EXECUTING_REQUESTS.withLabels(level, schema);
+        this.executingSeats = FlowMetrics.EXECUTING_SEATS.withLabels(level, schema);
         this.executionDuration = FlowMetrics.EXECUTION_DURATION.withLabels(level, schema, "regular");
     }
 
     void recordStart(int width) {
-        dispatched.increment();
-        executing.increment();
-        seats.add(width);
+        dispatchedRequests.increment();
+        executingRequests.increment();
+        executingSeats.add(width);
     }
 
     void recordFinish(int width, long nanos) {
-        executing.decrement();
-        seats.add(-width);
-        executionDuration.add(nanos);
+        executingRequests.decrement();
+        executingSeats.add(-width);
+        executionDuration.observe(nanos);
     }
 
     void recordRejection(String reason) {
-        FlowMetrics.REJECTED.withLabels(level, schema, reason).increment();
+        FlowMetrics.REJECTED_REQUESTS.withLabels(level, schema, reason).increment();
     }
 }

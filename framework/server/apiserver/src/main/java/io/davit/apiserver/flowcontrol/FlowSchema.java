@@ -12,11 +12,12 @@ import tools.jackson.databind.node.ObjectNode;
 /**
  * A parsed FlowSchema, which assigns matching requests to a priority level.
  *
- * @param level the name of the priority level
+ * @param priorityLevel the name of the priority level
  * @param precedence the matching precedence; the lowest value wins
  * @param distinguisher the distinguisher method; empty if all requests form one flow
  */
-record FlowSchema(String name, String uid, String level, int precedence, String distinguisher, List<Rule> rules) {
+record FlowSchema(
+        String name, String uid, String priorityLevel, int precedence, String distinguisher, List<Rule> rules) {
 
     static final Comparator<FlowSchema> ORDER =
             Comparator.comparingInt(FlowSchema::precedence).thenComparing(FlowSchema::name);
@@ -26,11 +27,11 @@ record FlowSchema(String name, String uid, String level, int precedence, String 
     static FlowSchema of(ObjectNode object) {
         JsonNode spec = object.path("spec");
         return new FlowSchema(
-                text(object.path("metadata"), "name"),
-                text(object.path("metadata"), "uid"),
-                text(spec.path("priorityLevelConfiguration"), "name"),
+                stringField(object.path("metadata"), "name"),
+                stringField(object.path("metadata"), "uid"),
+                stringField(spec.path("priorityLevelConfiguration"), "name"),
                 spec.path("matchingPrecedence").asInt(1000),
-                text(spec.path("distinguisherMethod"), "type"),
+                stringField(spec.path("distinguisherMethod"), "type"),
                 elements(spec, "rules").map(Rule::of).toList());
     }
 
@@ -53,42 +54,44 @@ record FlowSchema(String name, String uid, String level, int precedence, String 
     }
 
     /** A set of subjects and the requests that they match. */
-    record Rule(List<Subject> subjects, List<Resources> resources, List<Paths> paths) {
+    record Rule(List<Subject> subjects, List<ResourceRule> resources, List<NonResourceRule> paths) {
 
         static Rule of(JsonNode rule) {
             return new Rule(
                     elements(rule, "subjects").map(Subject::of).toList(),
-                    elements(rule, "resourceRules").map(Resources::of).toList(),
-                    elements(rule, "nonResourceRules").map(Paths::of).toList());
+                    elements(rule, "resourceRules").map(ResourceRule::of).toList(),
+                    elements(rule, "nonResourceRules").map(NonResourceRule::of).toList());
         }
 
         boolean matches(Caller caller, RequestInfo request) {
             return anyMatch(subjects, each -> each.matches(caller))
                     && (request.resourceRequest()
-                            ? anyMatch(resources, each -> each.match(request))
-                            : anyMatch(paths, each -> each.match(request)));
+                            ? anyMatch(resources, each -> each.matchesRequest(request))
+                            : anyMatch(paths, each -> each.matchesRequest(request)));
         }
     }
 
     /**
      * @param name a user or group name, or a service account's full user name, which may end with {@code *}
      */
-    private record Subject(boolean group, String name) {
+    private record Subject(boolean isGroup, String name) {
 
         static Subject of(JsonNode subject) {
-            return switch (text(subject, "kind")) {
-                case "Group" -> new Subject(true, text(subject.path("group"), "name"));
+            return switch (stringField(subject, "kind")) {
+                case "Group" -> new Subject(true, stringField(subject.path("group"), "name"));
                 case "ServiceAccount" -> {
                     JsonNode account = subject.path("serviceAccount");
                     yield new Subject(
-                            false, "system:serviceaccount:" + text(account, "namespace") + ":" + text(account, "name"));
+                            false,
+                            "system:serviceaccount:" + stringField(account, "namespace") + ":"
+                                    + stringField(account, "name"));
                 }
-                default -> new Subject(false, text(subject.path("user"), "name"));
+                default -> new Subject(false, stringField(subject.path("user"), "name"));
             };
         }
 
         boolean matches(Caller caller) {
-            if (group) {
+            if (isGroup) {
                 return name.equals(WILDCARD) || caller.groups().contains(name);
             }
             return name.endsWith(WILDCARD)
@@ -97,15 +100,15 @@ record FlowSchema(String name, String uid, String level, int precedence, String 
         }
     }
 
-    private record Resources(
+    private record ResourceRule(
             List<String> verbs,
             List<String> groups,
             List<String> resources,
             boolean clusterScope,
             List<String> namespaces) {
 
-        static Resources of(JsonNode rule) {
-            return new Resources(
+        static ResourceRule of(JsonNode rule) {
+            return new ResourceRule(
                     strings(rule, "verbs"),
                     strings(rule, "apiGroups"),
                     strings(rule, "resources"),
@@ -113,7 +116,7 @@ record FlowSchema(String name, String uid, String level, int precedence, String 
                     strings(rule, "namespaces"));
         }
 
-        boolean match(RequestInfo request) {
+        boolean matchesRequest(RequestInfo request) {
             String part = request.subresource();
             return containsOrWildcard(verbs, request.verb())
                     && containsOrWildcard(groups, request.group())
@@ -125,13 +128,13 @@ record FlowSchema(String name, String uid, String level, int precedence, String 
         }
     }
 
-    private record Paths(List<String> verbs, List<String> paths) {
+    private record NonResourceRule(List<String> verbs, List<String> paths) {
 
-        static Paths of(JsonNode rule) {
-            return new Paths(strings(rule, "verbs"), strings(rule, "nonResourceURLs"));
+        static NonResourceRule of(JsonNode rule) {
+            return new NonResourceRule(strings(rule, "verbs"), strings(rule, "nonResourceURLs"));
         }
 
-        boolean match(RequestInfo request) {
+        boolean matchesRequest(RequestInfo request) {
             return containsOrWildcard(verbs, request.verb()) && anyMatch(paths, each -> matches(each, request.path()));
         }
 
@@ -141,9 +144,9 @@ record FlowSchema(String name, String uid, String level, int precedence, String 
     }
 
     /** Avoids a stream, because this runs for every request. */
-    private static <T> boolean anyMatch(List<T> all, Predicate<T> desired) {
+    private static <T> boolean anyMatch(List<T> all, Predicate<T> predicate) {
         for (T each : all) {
-            if (desired.test(each)) {
+            if (predicate.test(each)) {
                 return true;
             }
         }
@@ -162,7 +165,7 @@ record FlowSchema(String name, String uid, String level, int precedence, String 
         return elements(node, field).map(each -> each.asString("")).toList();
     }
 
-    private static String text(JsonNode node, String field) {
+    private static String stringField(JsonNode node, String field) {
         return node.path(field).asString("");
     }
 }

@@ -35,20 +35,20 @@ final class PriorityLevel {
     private final LongAdder seatsGauge;
 
     private PriorityLevelSpec spec;
-    private int seats;
+    private int seatLimit;
     private int seatsInUse;
     private int seatsWaiting;
     private int peakDemand;
     private double seatDemand;
     private double currentVirtualTime;
-    private double averageNanos = 1e6;
+    private double averageExecutionNanos = 1e6;
 
     /** A FIFO queue of waiting requests. */
     static final class Queue {
 
         private final int index;
         private final Deque<QueuedRequest> requests = new ArrayDeque<>();
-        private int running;
+        private int executingRequests;
         private double virtualTime;
 
         private Queue(int index) {
@@ -83,7 +83,7 @@ final class PriorityLevel {
 
     private boolean hasCapacityFor(int width) {
         // a request that is wider than the level runs alone
-        return seatsInUse + width <= seats || (seatsInUse == 0 && seats > 0);
+        return seatsInUse + width <= seatLimit || (seatsInUse == 0 && seatLimit > 0);
     }
 
     private void occupySeats(int width) {
@@ -106,21 +106,21 @@ final class PriorityLevel {
         synchronized (this) {
             seatsInUse -= width;
             if (queue != null) {
-                queue.running--;
-                charge(queue, (nanos - averageNanos) * width);
+                queue.executingRequests--;
+                addVirtualTime(queue, (nanos - averageExecutionNanos) * width);
             }
-            averageNanos += SMOOTHING_FACTOR * (nanos - averageNanos);
+            averageExecutionNanos += SMOOTHING_FACTOR * (nanos - averageExecutionNanos);
             next = dispatchQueued();
         }
         notifyDispatched(next);
     }
 
-    private void charge(Queue queue, double time) {
+    private void addVirtualTime(Queue queue, double time) {
         boolean waits = nonEmptyQueues.remove(queue);
         queue.virtualTime = Math.max(0, queue.virtualTime + time);
         if (waits) {
             nonEmptyQueues.add(queue);
-        } else if (queue.running == 0) {
+        } else if (queue.executingRequests == 0) {
             queues.remove(queue.index);
         }
     }
@@ -133,8 +133,8 @@ final class PriorityLevel {
             Queue queue = nonEmptyQueues.removeFirst();
             QueuedRequest queuedRequest = queue.requests.removeFirst();
             currentVirtualTime = Math.max(currentVirtualTime, queue.virtualTime);
-            queue.virtualTime += averageNanos * queuedRequest.width;
-            queue.running++;
+            queue.virtualTime += averageExecutionNanos * queuedRequest.width;
+            queue.executingRequests++;
             if (!queue.requests.isEmpty()) {
                 nonEmptyQueues.add(queue);
             }
@@ -146,10 +146,10 @@ final class PriorityLevel {
         return called;
     }
 
-    private static void notifyDispatched(List<QueuedRequest> called) {
-        for (QueuedRequest queuedRequest : called) {
-            queuedRequest.meters.waiting.decrement();
-            queuedRequest.meters.waitDuration.add(System.nanoTime() - queuedRequest.enqueueTime);
+    private static void notifyDispatched(List<QueuedRequest> requests) {
+        for (QueuedRequest queuedRequest : requests) {
+            queuedRequest.meters.waitingRequests.decrement();
+            queuedRequest.meters.waitDuration.observe(System.nanoTime() - queuedRequest.enqueueTime);
             Seat seat = queuedRequest.seat;
             if (seat != null) {
                 queuedRequest.dispatch(seat);
@@ -169,7 +169,7 @@ final class PriorityLevel {
         List<QueuedRequest> next;
         synchronized (this) {
             Queue shortest = null;
-            for (int index : ShuffleSharding.of(schema, flow, spec.queues(), spec.handSize())) {
+            for (int index : ShuffleSharding.dealHand(schema, flow, spec.queues(), spec.handSize())) {
                 Queue queue = queues.getOrDefault(index, new Queue(index));
                 if (shortest == null || queue.requests.size() < shortest.requests.size()) {
                     shortest = queue;
@@ -187,7 +187,7 @@ final class PriorityLevel {
             nonEmptyQueues.add(shortest);
             seatsWaiting += width;
             peakDemand = Math.max(peakDemand, seatsInUse + seatsWaiting);
-            meters.waiting.increment();
+            meters.waitingRequests.increment();
             // a seat may have been freed since the request last checked
             next = dispatchQueued();
         }
@@ -203,10 +203,10 @@ final class PriorityLevel {
         seatsWaiting -= queuedRequest.width;
         if (queuedRequest.queue.requests.isEmpty()) {
             nonEmptyQueues.remove(queuedRequest.queue);
-            charge(queuedRequest.queue, 0);
+            addVirtualTime(queuedRequest.queue, 0);
         }
-        queuedRequest.meters.waiting.decrement();
-        queuedRequest.meters.rejectedWaitDuration.add(System.nanoTime() - queuedRequest.enqueueTime);
+        queuedRequest.meters.waitingRequests.decrement();
+        queuedRequest.meters.rejectedWaitDuration.observe(System.nanoTime() - queuedRequest.enqueueTime);
         return true;
     }
 
@@ -223,11 +223,11 @@ final class PriorityLevel {
     }
 
     /** Sets the current concurrency limit. */
-    void setSeats(int number) {
+    void setSeatLimit(int number) {
         List<QueuedRequest> next;
         synchronized (this) {
-            seatsGauge.add((long) number - seats);
-            seats = number;
+            seatsGauge.add((long) number - seatLimit);
+            seatLimit = number;
             next = dispatchQueued();
         }
         notifyDispatched(next);

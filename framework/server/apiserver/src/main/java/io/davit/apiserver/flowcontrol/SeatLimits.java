@@ -18,15 +18,15 @@ record SeatLimits(int nominal, int min, int max) {
         int nominal = all == 0 ? 0 : (int) Math.ceilDiv((long) seats * level.shares(), all);
         return new SeatLimits(
                 nominal,
-                nominal - percent(nominal, level.lendable()),
-                nominal + borrowable(nominal, level.borrowing(), seats));
+                nominal - percentOf(nominal, level.lendable()),
+                nominal + borrowableSeats(nominal, level.borrowing(), seats));
     }
 
-    private static int borrowable(int nominal, @Nullable Integer limit, int seats) {
-        return limit == null ? seats : percent(nominal, limit);
+    private static int borrowableSeats(int nominal, @Nullable Integer limit, int seats) {
+        return limit == null ? seats : percentOf(nominal, limit);
     }
 
-    private static int percent(int seats, int percent) {
+    private static int percentOf(int seats, int percent) {
         return Math.round(seats * percent / 100f);
     }
 

@@ -20,7 +20,7 @@ final class ShuffleSharding {
     private ShuffleSharding() {}
 
     /** Returns distinct queue indexes, which are stable for a given flow. */
-    static int[] of(String schema, String flow, int queues, int size) {
+    static int[] dealHand(String schema, String flow, int queues, int size) {
         long rest = mix(hash(hash(SEED, schema) * FNV_PRIME, flow));
         int[] hand = new int[Math.min(size, queues)];
         int[] sorted = new int[hand.length];

@@ -64,7 +64,7 @@ public final class ImageReviews implements ImagePolicy {
             }
             cache.put(request, status, isAllowed(status) ? settings.allowTtl() : settings.denyTtl());
         }
-        return verdict(status);
+        return toVerdict(status);
     }
 
     private Verdict onFailure(String reason) {
@@ -72,7 +72,7 @@ public final class ImageReviews implements ImagePolicy {
         return settings.defaultAllow() ? new Verdict("", Map.of("failed-open", "true")) : new Verdict(reason, Map.of());
     }
 
-    private static Verdict verdict(JsonNode status) {
+    private static Verdict toVerdict(JsonNode status) {
         Map<String, String> notes = new TreeMap<>();
         status.path("auditAnnotations")
                 .properties()

@@ -39,12 +39,13 @@ final class AuthenticationConfiguration implements Authenticator {
     private static final int MAX_ISSUERS = 64;
 
     private final Map<String, JwtAuthenticator> issuers;
-    private final @Nullable Predicate<String> anonymous;
+    private final @Nullable Predicate<String> anonymousPaths;
     private final AtomicLong lastLogTime = new AtomicLong(System.nanoTime() - LOG_INTERVAL_NANOS);
 
-    private AuthenticationConfiguration(Map<String, JwtAuthenticator> issuers, @Nullable Predicate<String> anonymous) {
+    private AuthenticationConfiguration(
+            Map<String, JwtAuthenticator> issuers, @Nullable Predicate<String> anonymousPaths) {
         this.issuers = issuers;
-        this.anonymous = anonymous;
+        this.anonymousPaths = anonymousPaths;
     }
 
     /**
@@ -64,7 +65,7 @@ final class AuthenticationConfiguration implements Authenticator {
             checkUnique(users.issuer(), issuers.keySet(), documents, entry);
             issuers.put(users.issuer().url(), users);
         }
-        Predicate<String> anonymous = root.has("anonymous") ? anonymous(root.section("anonymous")) : null;
+        Predicate<String> anonymous = root.has("anonymous") ? anonymousPaths(root.section("anonymous")) : null;
         root.end();
         if (!errors.isEmpty()) {
             throw ConfigurationException.of(errors.causes());
@@ -87,7 +88,7 @@ final class AuthenticationConfiguration implements Authenticator {
         }
     }
 
-    private static Predicate<String> anonymous(Section section) {
+    private static Predicate<String> anonymousPaths(Section section) {
         boolean enabled = section.flag("enabled");
         Set<String> paths = new HashSet<>();
         for (Section condition : section.sections("conditions")) {
@@ -108,8 +109,8 @@ final class AuthenticationConfiguration implements Authenticator {
 
     /** Returns the paths that allow anonymous access, or null if the file does not configure it. */
     @Nullable
-    Predicate<String> anonymous() {
-        return anonymous;
+    Predicate<String> anonymousPaths() {
+        return anonymousPaths;
     }
 
     List<TrustedIssuer> issuers() {
@@ -123,12 +124,12 @@ final class AuthenticationConfiguration implements Authenticator {
 
     @Override
     public @Nullable Identity identify(Credentials credentials) {
-        return withIssuer(credentials, this::identity);
+        return withIssuer(credentials, this::toIdentity);
     }
 
     private interface IssuerCall<T> {
         @Nullable
-        T of(JwtAuthenticator users, JWSObject token);
+        T apply(JwtAuthenticator users, JWSObject token);
     }
 
     /** Selects the issuer by the token's unverified claims. Returns null if the issuer is unknown. */
@@ -140,13 +141,13 @@ final class AuthenticationConfiguration implements Authenticator {
             JWSObject token = JWSObject.parse(credentials.token());
             Map<String, Object> claims = token.getPayload().toJSONObject();
             JwtAuthenticator users = claims == null ? null : issuers.get(String.valueOf(claims.get("iss")));
-            return users == null ? null : call.of(users, token);
+            return users == null ? null : call.apply(users, token);
         } catch (ParseException notOne) {
             return null;
         }
     }
 
-    private @Nullable Identity identity(JwtAuthenticator users, JWSObject token) {
+    private @Nullable Identity toIdentity(JwtAuthenticator users, JWSObject token) {
         try {
             return Identity.of(users.authenticate(token));
         } catch (InvalidTokenException e) {

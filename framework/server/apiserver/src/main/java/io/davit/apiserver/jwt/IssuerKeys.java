@@ -64,7 +64,7 @@ record IssuerKeys(String issuer, URI document, List<X509Certificate> authorities
     public JWKSet getJWKSet(JWKSetCacheRefreshEvaluator evaluator, long now, SecurityContext context)
             throws KeySourceException {
         try {
-            return fetch();
+            return fetchKeySet();
         } catch (IOException e) {
             LOG.warn("failed to fetch the signing keys of a token issuer issuer={} reason={}", issuer, e.getMessage());
             throw new JWKSetRetrievalException("failed to fetch the keys of " + issuer, e);
@@ -84,28 +84,28 @@ record IssuerKeys(String issuer, URI document, List<X509Certificate> authorities
     }
 
     /** Fetches the keys, taking at most 20 seconds. */
-    private JWKSet fetch() throws IOException {
+    private JWKSet fetchKeySet() throws IOException {
         try (HttpClient client = newClient()) {
             String keys = discover(client).path("jwks_uri").asString("");
             if (!keys.startsWith("https://")) {
                 throw new IOException(document + " has no jwks_uri that begins with https://");
             }
-            return JWKSet.parse(new String(get(client, URI.create(keys)), StandardCharsets.UTF_8));
+            return JWKSet.parse(new String(download(client, URI.create(keys)), StandardCharsets.UTF_8));
         } catch (ParseException | IllegalArgumentException e) {
-            throw unparsable(e);
+            throw parseError(e);
         }
     }
 
     private JsonNode discover(HttpClient client) throws IOException {
         try {
-            JsonNode described = Json.parse(get(client, document));
+            JsonNode described = Json.parse(download(client, document));
             String declaredIssuer = described.path("issuer").asString("");
             if (!declaredIssuer.equals(issuer)) {
                 throw new IOException(document + " names a different issuer: " + Json.quote(declaredIssuer));
             }
             return described;
         } catch (ApiException e) {
-            throw unparsable(e);
+            throw parseError(e);
         }
     }
 
@@ -118,11 +118,11 @@ record IssuerKeys(String issuer, URI document, List<X509Certificate> authorities
                 .build();
     }
 
-    private static IOException unparsable(Exception cause) {
+    private static IOException parseError(Exception cause) {
         return new IOException("cannot parse the issuer's response: " + cause.getMessage(), cause);
     }
 
-    private static byte[] get(HttpClient client, URI from) throws IOException {
+    private static byte[] download(HttpClient client, URI from) throws IOException {
         HttpRequest request = HttpRequest.newBuilder(from)
                 .header("Accept", "application/json")
                 .build();

@@ -114,7 +114,7 @@ final class JwtAuthenticator {
         Budget budget = Budget.perObject();
         claimRules.forEach(each -> each.check(claims, budget));
         Caller user = mapping.toUser(claims, budget);
-        ObjectNode userInfo = userInfo(user);
+        ObjectNode userInfo = toUserInfo(user);
         userRules.forEach(each -> each.check(userInfo, budget));
         return user;
     }
@@ -152,15 +152,15 @@ final class JwtAuthenticator {
         return time.isNumber() ? Instant.ofEpochSecond((long) time.asDouble()) : fallback;
     }
 
-    private static ObjectNode userInfo(Caller user) {
+    private static ObjectNode toUserInfo(Caller user) {
         ObjectNode info = Json.object().put("username", user.name()).put("uid", user.uid());
-        put(info.putArray("groups"), user.groups());
+        addStrings(info.putArray("groups"), user.groups());
         ObjectNode extra = info.putObject("extra");
-        user.extra().forEach((key, values) -> put(extra.putArray(key), values));
+        user.extra().forEach((key, values) -> addStrings(extra.putArray(key), values));
         return info;
     }
 
-    private static void put(ArrayNode list, List<String> texts) {
+    private static void addStrings(ArrayNode list, List<String> texts) {
         texts.forEach(list::add);
     }
 }

@@ -21,7 +21,7 @@ record JwtValidationRule(
 
     private interface ExpressionCompiler {
         @Nullable
-        AuthenticationExpression of(String text, FieldPath path, FieldErrors errors);
+        AuthenticationExpression compileExpression(String text, FieldPath path, FieldErrors errors);
     }
 
     static List<JwtValidationRule> readClaimRules(List<Section> sections) {
@@ -53,8 +53,9 @@ record JwtValidationRule(
             if (!text.isEmpty() && !texts.add(text)) {
                 section.errors().duplicate(section.at("expression"), text);
             }
-            AuthenticationExpression expression =
-                    text.isEmpty() ? null : compiler.of(text, section.at("expression"), section.errors());
+            AuthenticationExpression expression = text.isEmpty()
+                    ? null
+                    : compiler.compileExpression(text, section.at("expression"), section.errors());
             rules.add(new JwtValidationRule(claim, value, expression, message.isEmpty() ? text : message));
         }
         return rules;

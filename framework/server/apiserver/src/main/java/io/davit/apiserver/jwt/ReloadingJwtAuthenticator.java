@@ -44,12 +44,12 @@ public final class ReloadingJwtAuthenticator implements Authenticator, AutoClose
 
     /** Returns whether the file configures anonymous access. */
     public boolean configuresAnonymous() {
-        return file.get().configuration.anonymous() != null;
+        return file.get().configuration.anonymousPaths() != null;
     }
 
     /** Returns whether anonymous users may request the path; true if the file does not configure anonymous access. */
     public boolean allowsAnonymous(String path) {
-        Predicate<String> allowed = file.get().configuration.anonymous();
+        Predicate<String> allowed = file.get().configuration.anonymousPaths();
         return allowed == null || allowed.test(path);
     }
 

@@ -35,7 +35,7 @@ public final class LocalRequest extends AbstractServerHttpRequest {
         this.eventLoop = eventLoop;
     }
 
-    public byte[] bytes() {
+    public byte[] bodyBytes() {
         return body;
     }
 

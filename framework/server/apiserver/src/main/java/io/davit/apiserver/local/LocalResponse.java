@@ -51,7 +51,7 @@ public final class LocalResponse extends AbstractServerHttpResponse {
 
     @Override
     protected Mono<Void> writeWithInternal(Publisher<? extends DataBuffer> body) {
-        return send(Flux.from(body).map(LocalResponse::bytes));
+        return send(Flux.from(body).map(LocalResponse::toBytes));
     }
 
     @Override
@@ -59,7 +59,7 @@ public final class LocalResponse extends AbstractServerHttpResponse {
         return writeWithInternal(Flux.concat(body));
     }
 
-    private static byte[] bytes(DataBuffer buffer) {
+    private static byte[] toBytes(DataBuffer buffer) {
         byte[] bytes = new byte[buffer.readableByteCount()];
         buffer.read(bytes);
         return bytes;

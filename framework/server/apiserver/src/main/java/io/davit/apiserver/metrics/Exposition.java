@@ -63,7 +63,7 @@ public final class Exposition {
     public DocumentResponse document(String path, String accept) {
         ExpositionFormatWriter writer = ExpositionFormats.init().findWriter(accept);
         EscapingScheme escaping = EscapingScheme.fromAcceptHeader(accept);
-        PrometheusRegistry registry = path.equals(SLI_METRICS_PATH) ? results() : registry();
+        PrometheusRegistry registry = path.equals(SLI_METRICS_PATH) ? newSliRegistry() : registry();
         ByteArrayOutputStream body = new ByteArrayOutputStream();
         try {
             writer.write(body, registry.scrape(), escaping);
@@ -73,7 +73,7 @@ public final class Exposition {
         return DocumentResponse.of(200, writer.getContentType() + escaping.toHeaderFormat(), body.toByteArray());
     }
 
-    private PrometheusRegistry results() {
+    private PrometheusRegistry newSliRegistry() {
         PrometheusRegistry results = new PrometheusRegistry();
         results.register(new HealthCheckCollector(health));
         results.register(new ServerMetricsCollector(List.of(Metrics.HEALTH_CHECKS)));

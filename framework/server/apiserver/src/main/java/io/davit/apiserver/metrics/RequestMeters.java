@@ -138,12 +138,12 @@ public final class RequestMeters {
         }
         LongAdder count = countersByCode.get(code);
         (count == null ? counterFor(code) : count).increment();
-        duration.add(nanos);
+        duration.observe(nanos);
         if (sliDuration != null) {
-            sliDuration.add(nanos);
+            sliDuration.observe(nanos);
         }
         if (responseSizes != null) {
-            responseSizes.add(size);
+            responseSizes.observe(size);
         }
     }
 

@@ -9,7 +9,7 @@ public final class RequestObservation {
 
     private final long startTime;
     private @Nullable RequestMeters meters;
-    private long size;
+    private long responseSize;
     private Span span = Span.NONE;
 
     public RequestObservation() {
@@ -38,7 +38,7 @@ public final class RequestObservation {
 
     /** Records the response size. */
     public void recordResponseSize(long bytes) {
-        size = bytes;
+        responseSize = bytes;
     }
 
     /**
@@ -62,7 +62,7 @@ public final class RequestObservation {
         RequestMeters requestMeters = meters;
         if (requestMeters != null) {
             meters = null;
-            requestMeters.recordFinish(code, System.nanoTime() - startTime, size);
+            requestMeters.recordFinish(code, System.nanoTime() - startTime, responseSize);
         }
     }
 }

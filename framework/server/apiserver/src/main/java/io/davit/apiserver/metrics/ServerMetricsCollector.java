@@ -33,42 +33,42 @@ final class ServerMetricsCollector implements MultiCollector {
     public MetricSnapshots collect() {
         return new MetricSnapshots(metrics.stream()
                 .filter(metric -> !metric.series().isEmpty())
-                .map(ServerMetricsCollector::snapshot)
+                .map(ServerMetricsCollector::toSnapshot)
                 .toList());
     }
 
-    private static MetricSnapshot snapshot(Metric<?> metric) {
+    private static MetricSnapshot toSnapshot(Metric<?> metric) {
         return switch (metric) {
-            case Counter counter -> snapshot(counter);
-            case Gauge gauge -> snapshot(gauge);
-            case Histogram histogram -> snapshot(histogram);
+            case Counter counter -> toSnapshot(counter);
+            case Gauge gauge -> toSnapshot(gauge);
+            case Histogram histogram -> toSnapshot(histogram);
         };
     }
 
-    private static MetricSnapshot snapshot(Counter counter) {
+    private static MetricSnapshot toSnapshot(Counter counter) {
         // the library appends the suffix again
         CounterSnapshot.Builder all = CounterSnapshot.builder()
                 .name(counter.name().replaceFirst("_total$", ""))
                 .help(counter.help());
         counter.series()
                 .forEach((values, count) -> all.dataPoint(CounterDataPointSnapshot.builder()
-                        .labels(labels(counter, values))
+                        .labels(toLabels(counter, values))
                         .value((double) count.sum())
                         .build()));
         return all.build();
     }
 
-    private static MetricSnapshot snapshot(Gauge gauge) {
+    private static MetricSnapshot toSnapshot(Gauge gauge) {
         GaugeSnapshot.Builder all = GaugeSnapshot.builder().name(gauge.name()).help(gauge.help());
         gauge.series()
                 .forEach((values, count) -> all.dataPoint(GaugeDataPointSnapshot.builder()
-                        .labels(labels(gauge, values))
+                        .labels(toLabels(gauge, values))
                         .value((double) count.sum())
                         .build()));
         return all.build();
     }
 
-    private static MetricSnapshot snapshot(Histogram histogram) {
+    private static MetricSnapshot toSnapshot(Histogram histogram) {
         double[] bounds = DoubleStream.concat(
                         Arrays.stream(histogram.bounds()), DoubleStream.of(Double.POSITIVE_INFINITY))
                 .toArray();
@@ -77,14 +77,14 @@ final class ServerMetricsCollector implements MultiCollector {
         histogram
                 .series()
                 .forEach((values, cell) -> all.dataPoint(HistogramDataPointSnapshot.builder()
-                        .labels(labels(histogram, values))
+                        .labels(toLabels(histogram, values))
                         .classicHistogramBuckets(ClassicHistogramBuckets.of(bounds, cell.counts()))
                         .sum(histogram.sum(cell))
                         .build()));
         return all.build();
     }
 
-    private static Labels labels(Metric<?> metric, List<String> values) {
+    private static Labels toLabels(Metric<?> metric, List<String> values) {
         return Labels.of(metric.labels(), values);
     }
 }

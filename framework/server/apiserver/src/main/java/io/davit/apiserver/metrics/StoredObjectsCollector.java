@@ -38,14 +38,14 @@ final class StoredObjectsCollector implements MultiCollector {
                 .distinct();
         resources.forEach(stored -> {
             GroupResource resource = stored.resource();
-            long count = count(stored);
-            byGroup.dataPoint(point(count, Labels.of("group", resource.group(), "resource", resource.resource())));
-            byName.dataPoint(point(count, Labels.of("resource", resource.toString())));
+            long count = countObjects(stored);
+            byGroup.dataPoint(dataPoint(count, Labels.of("group", resource.group(), "resource", resource.resource())));
+            byName.dataPoint(dataPoint(count, Labels.of("resource", resource.toString())));
         });
         return new MetricSnapshots(byGroup.build(), byName.build());
     }
 
-    private static long count(StoredResource stored) {
+    private static long countObjects(StoredResource stored) {
         if (stored.isCached()) {
             return stored.cache().size(stored.prefix());
         }
@@ -53,7 +53,7 @@ final class StoredObjectsCollector implements MultiCollector {
         return first.entries().size() + first.remaining();
     }
 
-    private static GaugeDataPointSnapshot point(long count, Labels labels) {
+    private static GaugeDataPointSnapshot dataPoint(long count, Labels labels) {
         return GaugeDataPointSnapshot.builder()
                 .labels(labels)
                 .value((double) count)

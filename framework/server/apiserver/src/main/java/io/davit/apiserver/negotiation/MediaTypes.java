@@ -61,7 +61,7 @@ public final class MediaTypes {
                 return encoding;
             }
         }
-        throw unsupported(OBJECT_TYPES);
+        throw unsupportedMediaType(OBJECT_TYPES);
     }
 
     /** Rejects an unknown patch type for a built-in resource, as upstream's router does. */
@@ -74,7 +74,7 @@ public final class MediaTypes {
     }
 
     /** Returns a 415 error that lists the accepted types. */
-    public static ApiException unsupported(List<String> accepted) {
+    public static ApiException unsupportedMediaType(List<String> accepted) {
         return new ApiException(
                 Reason.UNSUPPORTED_MEDIA_TYPE,
                 "the body of the request was in an unknown format - accepted media types include: "

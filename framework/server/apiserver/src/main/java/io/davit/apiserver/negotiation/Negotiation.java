@@ -106,7 +106,7 @@ public record Negotiation(String accept, String userAgent, Query query, boolean 
         }
         for (AcceptClause clause : AcceptClause.parse(accept)) {
             for (Encoding encoding : Encoding.values()) {
-                Transform transform = clause.matches(encoding) ? transform(clause, encoding, form) : null;
+                Transform transform = clause.matches(encoding) ? transformFor(clause, encoding, form) : null;
                 if (transform != null) {
                     boolean pretty =
                             isPretty() || "1".equals(clause.parameters().get("pretty"));
@@ -118,7 +118,7 @@ public record Negotiation(String accept, String userAgent, Query query, boolean 
     }
 
     /** Returns the transformation that the clause requests, or null if it is unsupported. */
-    private @Nullable Transform transform(AcceptClause clause, Encoding encoding, ResponseKind form) {
+    private @Nullable Transform transformFor(AcceptClause clause, Encoding encoding, ResponseKind form) {
         String kind = clause.parameters().get("as");
         String group = clause.parameters().getOrDefault("g", "");
         String version = clause.parameters().getOrDefault("v", "");
@@ -158,7 +158,7 @@ public record Negotiation(String accept, String userAgent, Query query, boolean 
     }
 
     private boolean isPretty() {
-        String requested = query.first("pretty");
+        String requested = query.firstValue("pretty");
         if (!requested.isEmpty()) {
             return List.of("1", "t", "T", "true", "TRUE", "True").contains(requested);
         }

@@ -38,7 +38,7 @@ public final class ResponseSerializer {
     public static byte[] serialize(JsonNode document, NegotiatedFormat format) {
         return switch (format.encoding()) {
             case JSON -> format.pretty() ? PRETTY.writeValueAsBytes(document) : appendNewline(Json.bytes(document));
-            case YAML -> YAML.writeValueAsBytes(sorted(document));
+            case YAML -> YAML.writeValueAsBytes(withSortedKeys(document));
             case PROTOBUF -> Protobuf.encode(withApiVersion(document));
         };
     }
@@ -57,17 +57,17 @@ public final class ResponseSerializer {
                 : document;
     }
 
-    private static JsonNode sorted(JsonNode node) {
+    private static JsonNode withSortedKeys(JsonNode node) {
         if (node instanceof ObjectNode object) {
             Map<String, JsonNode> fields = new TreeMap<>();
-            object.forEachEntry((name, value) -> fields.put(name, sorted(value)));
+            object.forEachEntry((name, value) -> fields.put(name, withSortedKeys(value)));
             ObjectNode sorted = Json.object();
             fields.forEach(sorted::set);
             return sorted;
         }
         if (node instanceof ArrayNode array) {
             ArrayNode copy = Json.array();
-            array.forEach(item -> copy.add(sorted(item)));
+            array.forEach(item -> copy.add(withSortedKeys(item)));
             return copy;
         }
         return node;

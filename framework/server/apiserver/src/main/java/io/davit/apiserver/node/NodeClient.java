@@ -62,7 +62,7 @@ public final class NodeClient implements AutoCloseable {
      */
     public Mono<Void> get(NodeAddress node, String target, Function<NodeResponse, Publisher<Void>> reader) {
         return HttpClients.withPool(connections)
-                .secure(spec -> spec.sslContext(tls(node)))
+                .secure(spec -> spec.sslContext(sslContextFor(node)))
                 .remoteAddress(node::socketAddress)
                 .headers(headers -> headers.set(HttpHeaderNames.HOST, node.authority()))
                 .get()
@@ -72,7 +72,7 @@ public final class NodeClient implements AutoCloseable {
                         response.responseHeaders().get(HttpHeaderNames.CONTENT_TYPE, "text/plain"),
                         content.asByteArray())))
                 .then()
-                .onErrorMap(failure -> unreachable("Get", node, target, failure));
+                .onErrorMap(failure -> unreachableError("Get", node, target, failure));
     }
 
     /**
@@ -82,11 +82,11 @@ public final class NodeClient implements AutoCloseable {
     public Mono<Tunnel.Rejection> upgrade(NodeAddress node, HttpRequest request, Channel client) {
         request.headers().set(HttpHeaderNames.HOST, node.authority());
         return Tunnel.open(node.socketAddress(), allocator -> sslHandler(node, allocator), request, client)
-                .onErrorMap(failure -> unreachable("Upgrade", node, request.uri(), failure));
+                .onErrorMap(failure -> unreachableError("Upgrade", node, request.uri(), failure));
     }
 
     private SslHandler sslHandler(NodeAddress node, ByteBufAllocator allocator) {
-        return tls(node).newHandler(allocator, node.host(), node.port());
+        return sslContextFor(node).newHandler(allocator, node.host(), node.port());
     }
 
     /**
@@ -101,11 +101,11 @@ public final class NodeClient implements AutoCloseable {
                 .doOnChannelInit((observer, channel, address) -> channel.pipeline()
                         .addFirst(sslHandler(node, channel.alloc()), new PortForward(node.authority(), target)));
         return secure
-                ? client.secure(spec -> spec.sslContext(ServiceTls.context(ClientTls.trustingAnybody(null))))
+                ? client.secure(spec -> spec.sslContext(ServiceTls.createContext(ClientTls.trustingAnybody(null))))
                 : client;
     }
 
-    private static Throwable unreachable(String verb, NodeAddress node, String target, Throwable failure) {
+    private static Throwable unreachableError(String verb, NodeAddress node, String target, Throwable failure) {
         if (failure instanceof ApiException) {
             return failure;
         }
@@ -114,10 +114,10 @@ public final class NodeClient implements AutoCloseable {
                 verb + " " + Json.quote(url) + ": " + ConnectionFailures.describe(failure, node.socketAddress()));
     }
 
-    private SslContext tls(NodeAddress node) {
+    private SslContext sslContextFor(NodeAddress node) {
         return sslContexts.computeIfAbsent(
                 node.fingerprint(),
-                pin -> ServiceTls.context(
+                pin -> ServiceTls.createContext(
                         pin.isEmpty()
                                 ? ClientTls.trustingAnybody(clientCertificate())
                                 : ClientTls.trustingOnly(pin, clientCertificate())));

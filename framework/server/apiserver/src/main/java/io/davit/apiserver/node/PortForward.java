@@ -47,11 +47,11 @@ final class PortForward extends ChannelDuplexHandler {
     private static final byte ERROR_CHANNEL = 1;
 
     private final WebSocketClientHandshaker handshaker;
-    private final EmbeddedChannel socket =
+    private final EmbeddedChannel webSocketCodec =
             new EmbeddedChannel(new HttpClientCodec(), new HttpObjectAggregator(MAX_ERROR_BODY_BYTES));
-    private boolean open;
+    private boolean handshakeComplete;
     private boolean finished;
-    private boolean delivered;
+    private boolean dataDelivered;
     private int portHeadersRead;
 
     /** @param target path and query of the node's port-forward, for a single port */
@@ -67,13 +67,13 @@ final class PortForward extends ChannelDuplexHandler {
 
     @Override
     public void channelActive(ChannelHandlerContext node) {
-        handshaker.handshake(socket);
+        handshaker.handshake(webSocketCodec);
         flush(node, node.newPromise());
         node.read();
         node.executor()
                 .schedule(
                         () -> {
-                            if (!open) {
+                            if (!handshakeComplete) {
                                 fail(node, "the node is not responding");
                             }
                         },
@@ -84,7 +84,7 @@ final class PortForward extends ChannelDuplexHandler {
     /** Writes the WebSocket's pending outbound data. */
     private void flush(ChannelHandlerContext node, ChannelPromise promise) {
         ByteBuf all = node.alloc().buffer();
-        for (ByteBuf next = socket.readOutbound(); next != null; next = socket.readOutbound()) {
+        for (ByteBuf next = webSocketCodec.readOutbound(); next != null; next = webSocketCodec.readOutbound()) {
             all.writeBytes(next);
             next.release();
         }
@@ -93,16 +93,16 @@ final class PortForward extends ChannelDuplexHandler {
 
     @Override
     public void channelRead(ChannelHandlerContext node, Object message) {
-        socket.writeInbound(message);
-        for (Object next = socket.readInbound(); next != null; next = socket.readInbound()) {
+        webSocketCodec.writeInbound(message);
+        for (Object next = webSocketCodec.readInbound(); next != null; next = webSocketCodec.readInbound()) {
             try {
                 if (next instanceof FullHttpResponse response) {
                     onHandshake(node, response);
                 } else if (next instanceof WebSocketFrame frame) {
                     onFrame(node, frame);
-                } else if (open && next instanceof ByteBuf early) {
+                } else if (handshakeComplete && next instanceof ByteBuf early) {
                     // These frames arrived together with the handshake's response, before there was a decoder for them.
-                    socket.writeInbound(early.retain());
+                    webSocketCodec.writeInbound(early.retain());
                 }
             } finally {
                 ReferenceCountUtil.release(next);
@@ -115,17 +115,18 @@ final class PortForward extends ChannelDuplexHandler {
             fail(node, response.content().toString(StandardCharsets.UTF_8).strip());
             return;
         }
-        handshaker.finishHandshake(socket, response);
-        socket.runPendingTasks();
-        socket.pipeline().addLast(new WebSocketFrameAggregator(MAX_FRAME_BYTES));
-        open = true;
+        handshaker.finishHandshake(webSocketCodec, response);
+        webSocketCodec.runPendingTasks();
+        webSocketCodec.pipeline().addLast(new WebSocketFrameAggregator(MAX_FRAME_BYTES));
+        handshakeComplete = true;
         node.fireChannelActive();
     }
 
     private void onFrame(ChannelHandlerContext node, WebSocketFrame frame) {
         switch (frame) {
             case PingWebSocketFrame ping -> {
-                socket.writeOutbound(new PongWebSocketFrame(ping.content().retain()));
+                webSocketCodec.writeOutbound(
+                        new PongWebSocketFrame(ping.content().retain()));
                 flush(node, node.newPromise());
             }
             case CloseWebSocketFrame ignored -> node.close();
@@ -142,7 +143,7 @@ final class PortForward extends ChannelDuplexHandler {
         if (portHeadersRead < 2) {
             portHeadersRead++;
         } else if (stream == DATA_CHANNEL) {
-            delivered = true;
+            dataDelivered = true;
             node.fireChannelRead(content.readRetainedSlice(content.readableBytes()));
         } else if (stream == ERROR_CHANNEL && content.isReadable()) {
             fail(node, content.toString(StandardCharsets.UTF_8));
@@ -166,7 +167,7 @@ final class PortForward extends ChannelDuplexHandler {
     /** Reports an early close, because later handlers have not seen the connection yet and would wait forever. */
     @Override
     public void channelInactive(ChannelHandlerContext node) {
-        if (!open) {
+        if (!handshakeComplete) {
             fail(node, "the node has closed the connection");
         }
         node.fireChannelInactive();
@@ -174,8 +175,8 @@ final class PortForward extends ChannelDuplexHandler {
 
     @Override
     public void channelReadComplete(ChannelHandlerContext node) {
-        boolean enough = delivered;
-        delivered = false;
+        boolean enough = dataDelivered;
+        dataDelivered = false;
         node.fireChannelReadComplete();
         if (!enough) {
             // the pending read has not been satisfied yet
@@ -190,13 +191,13 @@ final class PortForward extends ChannelDuplexHandler {
             node.write(bytes, promise);
             return;
         }
-        socket.writeOutbound(new BinaryWebSocketFrame(
+        webSocketCodec.writeOutbound(new BinaryWebSocketFrame(
                 Unpooled.wrappedBuffer(Unpooled.wrappedBuffer(new byte[] {DATA_CHANNEL}), bytes)));
         flush(node, promise);
     }
 
     @Override
     public void handlerRemoved(ChannelHandlerContext node) {
-        socket.finishAndReleaseAll();
+        webSocketCodec.finishAndReleaseAll();
     }
 }

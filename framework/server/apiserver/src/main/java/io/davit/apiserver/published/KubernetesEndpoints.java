@@ -36,7 +36,7 @@ public final class KubernetesEndpoints {
     /** The advertised address of a server. */
     public record Address(String ip, int port) {
 
-        private String type() {
+        private String addressType() {
             return ip.contains(":") ? "IPv6" : "IPv4";
         }
     }
@@ -50,7 +50,7 @@ public final class KubernetesEndpoints {
             if (servers.isEmpty()) {
                 endpoints.delete();
             } else {
-                endpoints.write(object -> endpoints(object, servers));
+                endpoints.write(object -> populateEndpoints(object, servers));
             }
             publishSlices(registry, servers);
         } catch (ApiException e) {
@@ -58,7 +58,7 @@ public final class KubernetesEndpoints {
         }
     }
 
-    private static ObjectNode endpoints(ObjectNode object, Collection<Address> servers) {
+    private static ObjectNode populateEndpoints(ObjectNode object, Collection<Address> servers) {
         // this class writes the EndpointSlices itself
         Meta.of(object).label("endpointslice.kubernetes.io/skip-mirror", "true");
         ArrayNode subsets = object.putArray("subsets");
@@ -77,13 +77,13 @@ public final class KubernetesEndpoints {
     private static void publishSlices(Registry registry, Collection<Address> servers) {
         Map<String, List<Address>> groups = servers.stream()
                 .collect(Collectors.groupingBy(
-                        each -> each.type() + " " + each.port(), TreeMap::new, Collectors.toList()));
+                        each -> each.addressType() + " " + each.port(), TreeMap::new, Collectors.toList()));
         Map<String, List<Address>> byName = new TreeMap<>();
         groups.values()
                 .forEach(group -> byName.put(
                         byName.isEmpty()
                                 ? NAME
-                                : NAME + "-" + group.getFirst().type().toLowerCase(Locale.ROOT) + "-"
+                                : NAME + "-" + group.getFirst().addressType().toLowerCase(Locale.ROOT) + "-"
                                         + group.getFirst().port(),
                         group));
         for (String old : existingSlices(registry)) {
@@ -91,8 +91,8 @@ public final class KubernetesEndpoints {
                 new PublishedObject(registry, ENDPOINT_SLICES, "default", old).delete();
             }
         }
-        byName.forEach((name, group) ->
-                new PublishedObject(registry, ENDPOINT_SLICES, "default", name).write(object -> slice(object, group)));
+        byName.forEach((name, group) -> new PublishedObject(registry, ENDPOINT_SLICES, "default", name)
+                .write(object -> populateSlice(object, group)));
     }
 
     private static List<String> existingSlices(Registry registry) {
@@ -103,9 +103,9 @@ public final class KubernetesEndpoints {
                 .toList();
     }
 
-    private static ObjectNode slice(ObjectNode object, List<Address> servers) {
+    private static ObjectNode populateSlice(ObjectNode object, List<Address> servers) {
         Meta.of(object).label("kubernetes.io/service-name", NAME);
-        object.put("addressType", servers.getFirst().type());
+        object.put("addressType", servers.getFirst().addressType());
         ArrayNode endpoints = object.putArray("endpoints");
         for (String ip : ips(servers)) {
             ObjectNode endpoint = endpoints.addObject();

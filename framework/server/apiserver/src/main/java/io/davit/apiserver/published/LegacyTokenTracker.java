@@ -57,11 +57,11 @@ public final class LegacyTokenTracker {
     public void recordUse(String namespace, String secret) {
         LocalDate today = today();
         if (!today.equals(lastUsed.put(namespace + "/" + secret, today))) {
-            Thread.ofVirtual().name("legacy-token-tracker").start(() -> write(namespace, secret));
+            Thread.ofVirtual().name("legacy-token-tracker").start(() -> updateLastUsedLabel(namespace, secret));
         }
     }
 
-    private void write(String namespace, String secret) {
+    private void updateLastUsedLabel(String namespace, String secret) {
         try {
             new PublishedObject(registry, SECRETS, namespace, secret)
                     .update(object -> withCurrentDate(

@@ -38,7 +38,8 @@ public final class ConsistentReads {
         if (!sharedStore || !(info.path().startsWith("/api") || info.path().startsWith("/openapi"))) {
             return false;
         }
-        boolean content = info.readOnly() && !query.first("resourceVersion").isEmpty();
+        boolean content =
+                info.readOnly() && !query.firstValue("resourceVersion").isEmpty();
         return !content || registry.catalog().find(info.groupVersionResource()) == null;
     }
 

@@ -122,7 +122,7 @@ public final class ServerLease implements AutoCloseable {
         try {
             thread.join(RENEW_INTERVAL.toMillis());
             ownLease().delete();
-            publish();
+            publishEndpoints();
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         } catch (ApiException | StoreException e) {
@@ -169,10 +169,10 @@ public final class ServerLease implements AutoCloseable {
             }
         });
         observedLeases = now;
-        publish();
+        publishEndpoints();
     }
 
-    private void publish() {
+    private void publishEndpoints() {
         KubernetesEndpoints.publish(
                 registry,
                 listLeases(registry)

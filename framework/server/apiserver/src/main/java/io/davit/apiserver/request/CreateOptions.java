@@ -9,11 +9,13 @@ public record CreateOptions(boolean dryRun, String fieldManager, FieldValidation
     /** Reads and validates the options of a request. */
     public static CreateOptions parse(Query query) {
         FieldErrors errors = new FieldErrors();
-        OptionsValidation.checkFieldManager(query.first("fieldManager"), errors);
-        OptionsValidation.checkDryRun(query.all("dryRun"), errors);
-        OptionsValidation.checkFieldValidation(query.first("fieldValidation"), errors);
-        OptionsValidation.reject("CreateOptions", errors);
+        OptionsValidation.checkFieldManager(query.firstValue("fieldManager"), errors);
+        OptionsValidation.checkDryRun(query.allValues("dryRun"), errors);
+        OptionsValidation.checkFieldValidation(query.firstValue("fieldValidation"), errors);
+        OptionsValidation.throwIfInvalid("CreateOptions", errors);
         return new CreateOptions(
-                query.has("dryRun"), query.first("fieldManager"), FieldValidation.of(query.first("fieldValidation")));
+                query.has("dryRun"),
+                query.firstValue("fieldManager"),
+                FieldValidation.of(query.firstValue("fieldValidation")));
     }
 }

@@ -43,18 +43,18 @@ public record DeleteOptions(
 
     /** Reads and validates the options of a request without a body. */
     public static DeleteOptions parse(Query query) {
-        Long grace = query.number("gracePeriodSeconds");
-        String policy = query.has("propagationPolicy") ? query.first("propagationPolicy") : null;
-        String uid = query.first("uid");
-        String version = query.first("resourceVersion");
+        Long grace = query.longValue("gracePeriodSeconds");
+        String policy = query.has("propagationPolicy") ? query.firstValue("propagationPolicy") : null;
+        String uid = query.firstValue("uid");
+        String version = query.firstValue("resourceVersion");
         return validate(
-                query.all("dryRun"),
+                query.allValues("dryRun"),
                 grace,
                 policy,
-                query.optionalFlag("orphanDependents"),
+                query.optionalBooleanValue("orphanDependents"),
                 uid.isEmpty() ? null : uid,
                 version.isEmpty() ? null : version,
-                Boolean.TRUE.equals(query.optionalFlag(IGNORE_READ_ERROR)));
+                Boolean.TRUE.equals(query.optionalBooleanValue(IGNORE_READ_ERROR)));
     }
 
     /** Reads and validates the options in a body. The query is ignored. */
@@ -69,12 +69,12 @@ public record DeleteOptions(
                 options.hasNonNull("gracePeriodSeconds")
                         ? (Long) options.path("gracePeriodSeconds").longValue()
                         : null,
-                text(options, "propagationPolicy"),
+                stringField(options, "propagationPolicy"),
                 options.hasNonNull("orphanDependents")
                         ? (Boolean) options.path("orphanDependents").booleanValue()
                         : null,
-                text(preconditions, "uid"),
-                text(preconditions, "resourceVersion"),
+                stringField(preconditions, "uid"),
+                stringField(preconditions, "resourceVersion"),
                 options.path(IGNORE_READ_ERROR).asBoolean(false));
     }
 
@@ -98,7 +98,7 @@ public record DeleteOptions(
         }
     }
 
-    private static @Nullable String text(JsonNode object, String field) {
+    private static @Nullable String stringField(JsonNode object, String field) {
         return object.hasNonNull(field) ? object.path(field).asString("") : null;
     }
 
@@ -117,7 +117,7 @@ public record DeleteOptions(
             errors.invalid(FieldPath.of(IGNORE_READ_ERROR), true, "cannot be set together with other options");
         }
         OptionsValidation.checkDryRun(dryRun, errors);
-        OptionsValidation.reject(KIND, errors);
+        OptionsValidation.throwIfInvalid(KIND, errors);
         return new DeleteOptions(!dryRun.isEmpty(), grace, policy, orphan, uid, resourceVersion, ignoreReadError);
     }
 
@@ -130,7 +130,7 @@ public record DeleteOptions(
                     true,
                     "is not allowed with DELETECOLLECTION, try again after removing the option");
         }
-        OptionsValidation.reject(KIND, errors);
+        OptionsValidation.throwIfInvalid(KIND, errors);
         return this;
     }
 

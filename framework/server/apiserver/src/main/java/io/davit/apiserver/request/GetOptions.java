@@ -15,10 +15,11 @@ public record GetOptions(String resourceVersion, String resourceVersionMatch) {
 
     /** Reads and validates the options of a request. Conflicting options are a bad request with one cause per error. */
     public static GetOptions parse(Query query) {
-        if (query.flag("export")) {
+        if (query.booleanValue("export")) {
             throw ApiException.badRequest("the export parameter, deprecated since v1.14, is no longer supported");
         }
-        GetOptions options = new GetOptions(query.first("resourceVersion"), query.first("resourceVersionMatch"));
+        GetOptions options =
+                new GetOptions(query.firstValue("resourceVersion"), query.firstValue("resourceVersionMatch"));
         FieldErrors errors = new FieldErrors();
         VersionMatch.check(options.resourceVersionMatch, options.resourceVersion, false, errors);
         if (!errors.isEmpty()) {
@@ -29,7 +30,7 @@ public record GetOptions(String resourceVersion, String resourceVersionMatch) {
     }
 
     /** Returns whether the exact version is requested, rather than one that is at least as new. */
-    public boolean exact() {
+    public boolean isExactMatch() {
         return resourceVersionMatch.equals(VersionMatch.EXACT);
     }
 

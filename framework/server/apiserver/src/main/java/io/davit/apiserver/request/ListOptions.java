@@ -42,36 +42,36 @@ public record ListOptions(
      * which is a watch regardless of the query.
      */
     public static ListOptions parse(Query query, boolean watchPath) {
-        Long limit = query.number("limit");
+        Long limit = query.longValue("limit");
         ListOptions options = new ListOptions(
-                query.first("labelSelector"),
-                query.first("fieldSelector"),
-                watchPath || query.flag("watch"),
-                query.flag("allowWatchBookmarks"),
-                query.first("resourceVersion"),
-                query.first("resourceVersionMatch"),
-                query.optionalFlag("sendInitialEvents"),
-                query.number("timeoutSeconds"),
+                query.firstValue("labelSelector"),
+                query.firstValue("fieldSelector"),
+                watchPath || query.booleanValue("watch"),
+                query.booleanValue("allowWatchBookmarks"),
+                query.firstValue("resourceVersion"),
+                query.firstValue("resourceVersionMatch"),
+                query.optionalBooleanValue("sendInitialEvents"),
+                query.longValue("timeoutSeconds"),
                 limit == null ? 0 : limit,
-                query.first("continue"));
+                query.firstValue("continue"));
         // Syntax errors are reported before validation errors.
         LabelSelector.parse(options.labelSelector());
         FieldSelector.parse(options.fieldSelector());
         FieldErrors errors = new FieldErrors();
-        if (query.flag("watch")) {
+        if (query.booleanValue("watch")) {
             options.validateWatch(errors);
         } else {
             options.validateList(errors);
         }
-        OptionsValidation.reject(KIND, errors);
+        OptionsValidation.throwIfInvalid(KIND, errors);
         return options;
     }
 
-    public boolean exact() {
+    public boolean isExactMatch() {
         return resourceVersionMatch.equals(VersionMatch.EXACT);
     }
 
-    public boolean notOlderThan() {
+    public boolean isNotOlderThanMatch() {
         return resourceVersionMatch.equals(VersionMatch.NOT_OLDER_THAN);
     }
 
@@ -117,7 +117,7 @@ public record ListOptions(
     }
 
     private void validateWatch(FieldErrors errors) {
-        if (sendInitialEvents != null && !notOlderThan()) {
+        if (sendInitialEvents != null && !isNotOlderThanMatch()) {
             errors.forbidden(
                     VersionMatch.FIELD,
                     "sendInitialEvents requires setting resourceVersionMatch to " + VersionMatch.NOT_OLDER_THAN);
@@ -128,7 +128,7 @@ public record ListOptions(
                         VersionMatch.FIELD,
                         "resourceVersionMatch is forbidden for watch unless sendInitialEvents is provided");
             }
-            if (!notOlderThan()) {
+            if (!isNotOlderThanMatch()) {
                 errors.notSupported(VersionMatch.FIELD, resourceVersionMatch, List.of(VersionMatch.NOT_OLDER_THAN));
             }
         }

@@ -21,7 +21,7 @@ final class OptionsValidation {
 
     private OptionsValidation() {}
 
-    static void reject(String kind, FieldErrors errors) {
+    static void throwIfInvalid(String kind, FieldErrors errors) {
         if (!errors.isEmpty()) {
             throw ApiException.invalid(GROUP, kind, "", errors.causes());
         }

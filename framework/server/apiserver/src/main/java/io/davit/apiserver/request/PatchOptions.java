@@ -12,7 +12,7 @@ public record PatchOptions(boolean dryRun, boolean force, String fieldManager, F
 
     /** Reads and validates the options of a request; {@code apply} says whether the patch is a server-side apply. */
     public static PatchOptions parse(Query query, boolean apply) {
-        String manager = query.first("fieldManager");
+        String manager = query.firstValue("fieldManager");
         FieldErrors errors = new FieldErrors();
         if (apply && manager.isEmpty()) {
             errors.required(FieldPath.of("fieldManager"), "is required for apply patch");
@@ -21,10 +21,13 @@ public record PatchOptions(boolean dryRun, boolean force, String fieldManager, F
             errors.forbidden(FieldPath.of("force"), "may not be specified for non-apply patch");
         }
         OptionsValidation.checkFieldManager(manager, errors);
-        OptionsValidation.checkDryRun(query.all("dryRun"), errors);
-        OptionsValidation.checkFieldValidation(query.first("fieldValidation"), errors);
-        OptionsValidation.reject("PatchOptions", errors);
+        OptionsValidation.checkDryRun(query.allValues("dryRun"), errors);
+        OptionsValidation.checkFieldValidation(query.firstValue("fieldValidation"), errors);
+        OptionsValidation.throwIfInvalid("PatchOptions", errors);
         return new PatchOptions(
-                query.has("dryRun"), query.flag("force"), manager, FieldValidation.of(query.first("fieldValidation")));
+                query.has("dryRun"),
+                query.booleanValue("force"),
+                manager,
+                FieldValidation.of(query.firstValue("fieldValidation")));
     }
 }

@@ -47,13 +47,13 @@ public record Query(Map<String, List<String>> parameters) {
     }
 
     /** All values, in order; empty when the parameter is absent. */
-    public List<String> all(String name) {
+    public List<String> allValues(String name) {
         return parameters.getOrDefault(name, List.of());
     }
 
     /** The first value, or empty. */
-    public String first(String name) {
-        List<String> values = all(name);
+    public String firstValue(String name) {
+        List<String> values = allValues(name);
         return values.isEmpty() ? "" : values.getFirst();
     }
 
@@ -61,24 +61,24 @@ public record Query(Map<String, List<String>> parameters) {
      * Reads a boolean. An absent parameter, {@code 0} and {@code false} (case-insensitive) are false; any other value,
      * even an empty one, is true.
      */
-    public boolean flag(String name) {
+    public boolean booleanValue(String name) {
         if (!has(name)) {
             return false;
         }
-        String value = first(name);
+        String value = firstValue(name);
         return !value.equals("0") && !value.equalsIgnoreCase("false");
     }
 
     /** Reads a boolean, or returns null if it is absent. */
-    public @Nullable Boolean optionalFlag(String name) {
-        return has(name) ? flag(name) : null;
+    public @Nullable Boolean optionalBooleanValue(String name) {
+        return has(name) ? booleanValue(name) : null;
     }
 
     /**
      * Reads a 64-bit decimal number, or returns null if it is absent. An invalid number is a bad request with the
      * message of Go's {@code strconv}.
      */
-    public @Nullable Long number(String name) {
-        return has(name) ? (Long) GoNumber.parseInt(first(name)) : null;
+    public @Nullable Long longValue(String name) {
+        return has(name) ? (Long) GoNumber.parseInt(firstValue(name)) : null;
     }
 }

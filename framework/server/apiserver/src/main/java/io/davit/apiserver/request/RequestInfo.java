@@ -94,7 +94,7 @@ public record RequestInfo(
         String subresource = rest.size() > 2 && !verb.equals("proxy") ? rest.get(2) : "";
         boolean selects = false;
         if (name.isEmpty() && verb.equals("get")) {
-            verb = query.flag("watch") ? "watch" : "list";
+            verb = query.booleanValue("watch") ? "watch" : "list";
             name = SelectedName.fromQuery(query);
             selects = true;
         } else if (name.isEmpty() && verb.equals("delete")) {
@@ -112,8 +112,8 @@ public record RequestInfo(
                 resource,
                 subresource,
                 name,
-                selects ? query.first("fieldSelector") : "",
-                selects ? query.first("labelSelector") : "",
+                selects ? query.firstValue("fieldSelector") : "",
+                selects ? query.firstValue("labelSelector") : "",
                 rest);
     }
 

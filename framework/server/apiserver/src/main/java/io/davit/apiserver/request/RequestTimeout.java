@@ -20,13 +20,13 @@ public final class RequestTimeout {
      * @param max the server's request timeout
      * @throws ApiException 400 if the timeout parameter is invalid
      */
-    public static Deadline of(RequestInfo info, Query query, Duration max) {
+    public static Deadline deadlineFor(RequestInfo info, Query query, Duration max) {
         if (info.isLongRunning()) {
             return Deadline.NONE;
         }
         boolean one = !info.readOnly() && !info.verb().equals("deletecollection");
         Duration limit = one && max.compareTo(MAX_WRITE_TIMEOUT) > 0 ? MAX_WRITE_TIMEOUT : max;
-        String requested = query.first("timeout");
+        String requested = query.firstValue("timeout");
         if (requested.isEmpty()) {
             return Deadline.after(limit);
         }

@@ -19,12 +19,12 @@ public final class Routing {
 
     /** Throws the 404 or 405 of upstream's router if no route matches, or 400 for an invalid name. */
     public static void checkBuiltInRoute(String method, ResourcePath path, ResourceDefinition definition) {
-        Set<String> verbs = path.watch() ? watchVerbs(path, definition) : verbs(path, definition);
+        Set<String> verbs = path.watch() ? watchVerbs(path, definition) : allowedVerbs(path, definition);
         if (verbs.isEmpty()) {
             throw Statuses.pathNotFound();
         }
         boolean proxied = "proxy".equals(path.subresource()) && (method.equals("HEAD") || method.equals("OPTIONS"));
-        if (!proxied && !verbs.contains(verb(method, path))) {
+        if (!proxied && !verbs.contains(verbOf(method, path))) {
             throw Statuses.methodNotAllowed();
         }
         if ("".equals(path.namespace()) && (path.name() != null || !method.equals("GET"))) {
@@ -62,7 +62,7 @@ public final class Routing {
         return true;
     }
 
-    private static Set<String> verbs(ResourcePath path, ResourceDefinition definition) {
+    private static Set<String> allowedVerbs(ResourcePath path, ResourceDefinition definition) {
         boolean inNamespace = path.namespace() != null;
         if (path.name() == null) {
             if (inNamespace && !definition.namespaced()) {
@@ -103,7 +103,7 @@ public final class Routing {
         return exists ? Set.of("list", "get") : Set.of();
     }
 
-    private static String verb(String method, ResourcePath path) {
+    private static String verbOf(String method, ResourcePath path) {
         boolean collection = path.name() == null;
         return switch (method) {
             case "GET" -> collection ? "list" : "get";

@@ -14,7 +14,7 @@ final class SelectedName {
      * invalid.
      */
     static String fromQuery(Query query) {
-        String selector = query.first("fieldSelector");
+        String selector = query.firstValue("fieldSelector");
         if (!selector.contains(FIELD) || !isReadable(query)) {
             return "";
         }
@@ -30,8 +30,8 @@ final class SelectedName {
 
     private static boolean isReadable(Query query) {
         try {
-            query.number("limit");
-            query.number("timeoutSeconds");
+            query.longValue("limit");
+            query.longValue("timeoutSeconds");
             return true;
         } catch (ApiException e) {
             // The endpoint rejects the query with the same error, so authorization must not fail on it.

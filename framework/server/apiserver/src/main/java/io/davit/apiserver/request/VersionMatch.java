@@ -18,14 +18,14 @@ final class VersionMatch {
 
     private VersionMatch() {}
 
-    static void check(String match, String resourceVersion, boolean continued, FieldErrors errors) {
+    static void check(String match, String resourceVersion, boolean hasContinueToken, FieldErrors errors) {
         if (match.isEmpty()) {
             return;
         }
         if (resourceVersion.isEmpty()) {
             errors.forbidden(FIELD, "resourceVersionMatch is forbidden unless resourceVersion is provided");
         }
-        if (continued) {
+        if (hasContinueToken) {
             errors.forbidden(FIELD, "resourceVersionMatch is forbidden when continue is provided");
         }
         if (!match.equals(EXACT) && !match.equals(NOT_OLDER_THAN)) {

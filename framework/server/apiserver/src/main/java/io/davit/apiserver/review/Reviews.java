@@ -65,16 +65,16 @@ public final class Reviews {
             case "SelfSubjectReview" -> reviewSelf(review, caller);
             case "TokenReview" -> review.set("status", reviewToken(spec));
             case "SelfSubjectAccessReview" -> {
-                check(review, false, null);
+                validateReview(review, false, null);
                 yield review.set("status", reviewAccess(spec, caller));
             }
             case "SubjectAccessReview" -> {
-                check(review, true, null);
-                yield review.set("status", reviewAccess(spec, subject(spec)));
+                validateReview(review, true, null);
+                yield review.set("status", reviewAccess(spec, toCaller(spec)));
             }
             case "LocalSubjectAccessReview" -> {
-                check(review, true, namespace);
-                yield review.set("status", reviewAccess(spec, subject(spec)));
+                validateReview(review, true, namespace);
+                yield review.set("status", reviewAccess(spec, toCaller(spec)));
             }
             case "SelfSubjectRulesReview" -> reviewRules(review, spec, caller);
             default -> throw new IllegalArgumentException(kind + " is not a review kind");
@@ -89,7 +89,7 @@ public final class Reviews {
                 .put(
                         "creationTimestamp",
                         clock.instant().truncatedTo(ChronoUnit.SECONDS).toString());
-        response.putObject("status").set("userInfo", user(caller));
+        response.putObject("status").set("userInfo", toUserInfo(caller));
         return response;
     }
 
@@ -99,20 +99,20 @@ public final class Reviews {
             throw ApiException.badRequest("token is required for TokenReview in authentication");
         }
         List<String> errors = new ArrayList<>(List.of("invalid bearer token"));
-        TokenReviewer.TokenUser owner = tokenReviewer.review(token, strings(spec.path("audiences")), errors::add);
+        TokenReviewer.TokenUser owner = tokenReviewer.review(token, toStrings(spec.path("audiences")), errors::add);
         if (owner == null) {
             ObjectNode status = Json.object();
             status.putObject("user");
             return status.put("error", errors.size() == 1 ? errors.getFirst() : errors.toString());
         }
         ObjectNode status = Json.object().put("authenticated", true);
-        status.set("user", user(owner.caller()));
-        put(status, "audiences", owner.audiences());
+        status.set("user", toUserInfo(owner.caller()));
+        putStringsIfNotEmpty(status, "audiences", owner.audiences());
         return status;
     }
 
     private ObjectNode reviewRules(ObjectNode review, JsonNode spec, Caller caller) {
-        String namespace = text(spec, "namespace");
+        String namespace = stringField(spec, "namespace");
         if (namespace.isEmpty()) {
             throw ApiException.badRequest("no namespace on request");
         }
@@ -123,15 +123,15 @@ public final class Reviews {
         for (Rule rule : permissions.rules()) {
             if (!rule.resources().isEmpty()) {
                 ObjectNode json = resources.addObject();
-                put(json, "verbs", rule.verbs());
-                put(json, "apiGroups", rule.groups());
-                put(json, "resources", rule.resources());
-                put(json, "resourceNames", rule.names());
+                putStringsIfNotEmpty(json, "verbs", rule.verbs());
+                putStringsIfNotEmpty(json, "apiGroups", rule.groups());
+                putStringsIfNotEmpty(json, "resources", rule.resources());
+                putStringsIfNotEmpty(json, "resourceNames", rule.names());
             }
             if (!rule.paths().isEmpty()) {
                 ObjectNode json = paths.addObject();
-                put(json, "verbs", rule.verbs());
-                put(json, "nonResourceURLs", rule.paths());
+                putStringsIfNotEmpty(json, "verbs", rule.verbs());
+                putStringsIfNotEmpty(json, "nonResourceURLs", rule.paths());
             }
         }
         status.put("incomplete", !permissions.complete());
@@ -142,7 +142,7 @@ public final class Reviews {
         return review.set("status", status);
     }
 
-    private static void put(ObjectNode into, String field, List<String> values) {
+    private static void putStringsIfNotEmpty(ObjectNode into, String field, List<String> values) {
         if (!values.isEmpty()) {
             ArrayNode list = into.putArray(field);
             values.forEach(list::add);
@@ -150,7 +150,7 @@ public final class Reviews {
     }
 
     private ObjectNode reviewAccess(JsonNode spec, Caller subject) {
-        Decision decision = authorizer.decide(subject, action(spec));
+        Decision decision = authorizer.decide(subject, toAction(spec));
         ObjectNode status = Json.object().put("allowed", decision.allowed());
         String reason = decision.reason();
         if (!reason.isEmpty()) {
@@ -163,32 +163,33 @@ public final class Reviews {
         return problem.isEmpty() ? status : status.put("evaluationError", problem);
     }
 
-    private static Action action(JsonNode spec) {
+    private static Action toAction(JsonNode spec) {
         JsonNode path = spec.path("nonResourceAttributes");
         if (path.isObject()) {
-            return new Action.OnPath(text(path, "verb"), text(path, "path"));
+            return new Action.OnPath(stringField(path, "verb"), stringField(path, "path"));
         }
         JsonNode resource = spec.path("resourceAttributes");
         return new Action.OnResource(
-                text(resource, "verb"),
-                text(resource, "group"),
-                text(resource, "resource"),
-                text(resource, "subresource"),
-                text(resource, "namespace"),
-                text(resource, "name"),
-                text(resource, "version"),
+                stringField(resource, "verb"),
+                stringField(resource, "group"),
+                stringField(resource, "resource"),
+                stringField(resource, "subresource"),
+                stringField(resource, "namespace"),
+                stringField(resource, "name"),
+                stringField(resource, "version"),
                 "",
                 "");
     }
 
-    private static Caller subject(JsonNode spec) {
-        return new Caller(text(spec, "user"), text(spec, "uid"), strings(spec.path("groups")), Map.of());
+    private static Caller toCaller(JsonNode spec) {
+        return new Caller(
+                stringField(spec, "user"), stringField(spec, "uid"), toStrings(spec.path("groups")), Map.of());
     }
 
     /**
      * @param namespace the namespace that a local review is restricted to; null for other reviews
      */
-    private static void check(ObjectNode review, boolean hasSubject, @Nullable String namespace) {
+    private static void validateReview(ObjectNode review, boolean hasSubject, @Nullable String namespace) {
         FieldErrors errors = new FieldErrors();
         JsonNode spec = review.path("spec");
         JsonNode resource = spec.path("resourceAttributes");
@@ -205,8 +206,8 @@ public final class Reviews {
                     "exactly one of nonResourceAttributes or resourceAttributes must be specified");
         }
         if (hasSubject
-                && text(spec, "user").isEmpty()
-                && strings(spec.path("groups")).isEmpty()) {
+                && stringField(spec, "user").isEmpty()
+                && toStrings(spec.path("groups")).isEmpty()) {
             errors.invalid(SPEC.child("user"), "", "at least one of user or group must be specified");
         }
         ReviewSelectors.check(resource, errors);
@@ -220,10 +221,10 @@ public final class Reviews {
         }
         if (namespace != null
                 && resource.isObject()
-                && !text(resource, "namespace").equals(namespace)) {
+                && !stringField(resource, "namespace").equals(namespace)) {
             errors.invalid(
                     SPEC.child("resourceAttributes", "namespace"),
-                    text(resource, "namespace"),
+                    stringField(resource, "namespace"),
                     "must match metadata.namespace");
         }
         if (namespace != null && path.isObject()) {
@@ -236,27 +237,27 @@ public final class Reviews {
     }
 
     private static ObjectNode toErrorValue(JsonNode path) {
-        return Json.object().put("Path", text(path, "path")).put("Verb", text(path, "verb"));
+        return Json.object().put("Path", stringField(path, "path")).put("Verb", stringField(path, "verb"));
     }
 
-    private static ObjectNode user(Caller caller) {
+    private static ObjectNode toUserInfo(Caller caller) {
         ObjectNode user = Json.object().put("username", caller.name());
         if (!caller.uid().isEmpty()) {
             user.put("uid", caller.uid());
         }
-        put(user, "groups", caller.groups());
+        putStringsIfNotEmpty(user, "groups", caller.groups());
         if (!caller.extra().isEmpty()) {
             ObjectNode extra = user.putObject("extra");
-            caller.extra().forEach((key, values) -> put(extra, key, values));
+            caller.extra().forEach((key, values) -> putStringsIfNotEmpty(extra, key, values));
         }
         return user;
     }
 
-    private static String text(JsonNode node, String field) {
+    private static String stringField(JsonNode node, String field) {
         return node.path(field).asString("");
     }
 
-    private static List<String> strings(JsonNode list) {
+    private static List<String> toStrings(JsonNode list) {
         List<String> texts = new ArrayList<>();
         list.forEach(item -> texts.add(item.asString("")));
         return texts;

@@ -10,7 +10,8 @@ import org.jspecify.annotations.Nullable;
  */
 public final class AnonymousAuthenticator implements Authenticator {
 
-    private static final Identity ANONYMOUS = Identity.of(Caller.of("system:anonymous", Identity.UNAUTHENTICATED));
+    private static final Identity ANONYMOUS =
+            Identity.of(Caller.of("system:anonymous", Identity.UNAUTHENTICATED_GROUP));
 
     private final Predicate<String> paths;
 

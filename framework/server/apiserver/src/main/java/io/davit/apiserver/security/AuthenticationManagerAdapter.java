@@ -26,7 +26,7 @@ import org.springframework.security.core.authority.FactorGrantedAuthority;
  */
 public final class AuthenticationManagerAdapter implements Authenticator {
 
-    private static final String BASIC = "basic ";
+    private static final String BASIC_PREFIX = "basic ";
     private static final Duration TIMEOUT = Duration.ofSeconds(10);
 
     /** Successes are cached as long as those of JWTs, because password hashes are slow on purpose. */
@@ -76,7 +76,7 @@ public final class AuthenticationManagerAdapter implements Authenticator {
         }
         credentials.forbidAnonymous();
         Authentication request = passwordAuthentication(encoded);
-        return request == null ? null : authenticateCached(BASIC + encoded, request);
+        return request == null ? null : authenticateCached(BASIC_PREFIX + encoded, request);
     }
 
     private @Nullable Identity authenticateCached(String credentials, Authentication request) {
@@ -94,7 +94,7 @@ public final class AuthenticationManagerAdapter implements Authenticator {
     private @Nullable Identity authenticate(Authentication request) {
         try {
             Authentication result = manager.authenticate(request).block(TIMEOUT);
-            return result != null && TRUST_RESOLVER.isAuthenticated(result) ? identity(result) : null;
+            return result != null && TRUST_RESOLVER.isAuthenticated(result) ? toIdentity(result) : null;
         } catch (AuthenticationServiceException unavailable) {
             // not the client's mistake, so the caller logs it
             throw unavailable;
@@ -103,7 +103,7 @@ public final class AuthenticationManagerAdapter implements Authenticator {
         }
     }
 
-    private @Nullable Identity identity(Authentication user) {
+    private @Nullable Identity toIdentity(Authentication user) {
         String name = user.getName();
         if (name == null || name.isEmpty()) {
             return null;
@@ -121,8 +121,8 @@ public final class AuthenticationManagerAdapter implements Authenticator {
     /** Returns the encoded Basic credentials; empty if there are none. */
     private static String basicCredentials(Credentials credentials) {
         String header = credentials.headers().getFirst(HttpHeaders.AUTHORIZATION);
-        return header != null && header.regionMatches(true, 0, BASIC, 0, BASIC.length())
-                ? header.substring(BASIC.length()).strip()
+        return header != null && header.regionMatches(true, 0, BASIC_PREFIX, 0, BASIC_PREFIX.length())
+                ? header.substring(BASIC_PREFIX.length()).strip()
                 : "";
     }
 

@@ -56,15 +56,15 @@ public final class BootstrapTokenAuthenticator implements Authenticator {
         JsonNode data = secret.path("data");
         boolean valid = secret.path("type").asString("").equals("bootstrap.kubernetes.io/token")
                 && !Meta.of(secret).isTerminating()
-                && text(data, "token-id").equals(id)
-                && MessageDigest.isEqual(bytes(data, "token-secret"), key.getBytes(StandardCharsets.US_ASCII))
-                && text(data, "usage-bootstrap-authentication").equals("true")
-                && !isExpired(text(data, "expiration"));
+                && decodeString(data, "token-id").equals(id)
+                && MessageDigest.isEqual(decodeBytes(data, "token-secret"), key.getBytes(StandardCharsets.US_ASCII))
+                && decodeString(data, "usage-bootstrap-authentication").equals("true")
+                && !isExpired(decodeString(data, "expiration"));
         if (!valid) {
             return null;
         }
         List<String> groups = new ArrayList<>(List.of("system:bootstrappers"));
-        for (String group : text(data, "auth-extra-groups").split(",", -1)) {
+        for (String group : decodeString(data, "auth-extra-groups").split(",", -1)) {
             if (!group.isEmpty() && !GROUP.matcher(group).matches()) {
                 return null;
             }
@@ -85,11 +85,11 @@ public final class BootstrapTokenAuthenticator implements Authenticator {
         }
     }
 
-    private static String text(JsonNode data, String name) {
-        return new String(bytes(data, name), StandardCharsets.UTF_8);
+    private static String decodeString(JsonNode data, String name) {
+        return new String(decodeBytes(data, name), StandardCharsets.UTF_8);
     }
 
-    private static byte[] bytes(JsonNode data, String name) {
+    private static byte[] decodeBytes(JsonNode data, String name) {
         return Base64.getMimeDecoder().decode(data.path(name).asString(""));
     }
 }

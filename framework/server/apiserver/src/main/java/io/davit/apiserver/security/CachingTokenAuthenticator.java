@@ -36,7 +36,9 @@ public final class CachingTokenAuthenticator implements Authenticator, AutoClose
 
     @Override
     public boolean waits(Credentials credentials) {
-        return !credentials.token().isEmpty() && results.get(key(credentials)) == null && delegate.waits(credentials);
+        return !credentials.token().isEmpty()
+                && results.get(cacheKey(credentials)) == null
+                && delegate.waits(credentials);
     }
 
     @Override
@@ -44,7 +46,7 @@ public final class CachingTokenAuthenticator implements Authenticator, AutoClose
         if (credentials.token().isEmpty()) {
             return null;
         }
-        Key key = key(credentials);
+        Key key = cacheKey(credentials);
         Optional<Identity> result = results.get(key);
         if (result == null) {
             Lock lock = locks.get(key);
@@ -69,7 +71,7 @@ public final class CachingTokenAuthenticator implements Authenticator, AutoClose
         }
     }
 
-    private static Key key(Credentials credentials) {
+    private static Key cacheKey(Credentials credentials) {
         ClientConnection connection = credentials.connection();
         String token = credentials.token();
         return new Key(

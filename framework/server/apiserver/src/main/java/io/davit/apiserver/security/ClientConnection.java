@@ -36,7 +36,7 @@ final class ClientConnection {
     private static final AttributeKey<ClientConnection> KEY = AttributeKey.valueOf(ClientConnection.class, "shown");
 
     private final @Nullable SSLSession session;
-    private final List<X509Certificate> chain;
+    private final List<X509Certificate> certificateChain;
     private final @Nullable X509Certificate certificate;
     private final @Nullable Identity certificateIdentity;
     private final long certificateExpiryMillis;
@@ -48,8 +48,8 @@ final class ClientConnection {
 
     private ClientConnection(@Nullable SSLSession session) {
         this.session = session;
-        this.chain = chain(session);
-        this.certificate = chain.isEmpty() ? null : chain.getFirst();
+        this.certificateChain = certificateChain(session);
+        this.certificate = certificateChain.isEmpty() ? null : certificateChain.getFirst();
         this.certificateIdentity = certificate == null ? null : X509Authenticator.identityOf(certificate);
         this.certificateExpiryMillis =
                 certificate == null ? 0 : certificate.getNotAfter().toInstant().toEpochMilli();
@@ -79,8 +79,8 @@ final class ClientConnection {
     }
 
     @SuppressWarnings("ReferenceEquality") // an equal session may have a different certificate
-    private boolean hasSession(@Nullable SSLSession now) {
-        return session == now;
+    private boolean hasSession(@Nullable SSLSession currentSession) {
+        return session == currentSession;
     }
 
     /** Returns the event loop that serves the request. */
@@ -105,21 +105,21 @@ final class ClientConnection {
     }
 
     /** Returns the remaining validity of the client certificate in seconds; negative if it has expired. */
-    long remainingSeconds() {
+    long secondsUntilCertificateExpiry() {
         return (certificateExpiryMillis - System.currentTimeMillis()) / 1000;
     }
 
     /** Returns whether one of the CAs signed the certificate for client authentication. */
     synchronized boolean isSignedBy(List<X509Certificate> caCertificates) {
-        return !chain.isEmpty() && verifiedChains.computeIfAbsent(caCertificates, this::verify);
+        return !certificateChain.isEmpty() && verifiedChains.computeIfAbsent(caCertificates, this::verify);
     }
 
     private boolean verify(List<X509Certificate> caCertificates) {
         try {
             Authorities.trusting(caCertificates)
                     .checkClientTrusted(
-                            chain.toArray(X509Certificate[]::new),
-                            chain.getFirst().getPublicKey().getAlgorithm());
+                            certificateChain.toArray(X509Certificate[]::new),
+                            certificateChain.getFirst().getPublicKey().getAlgorithm());
             return true;
         } catch (CertificateException e) {
             return false;
@@ -145,7 +145,7 @@ final class ClientConnection {
         return accountToken;
     }
 
-    private static List<X509Certificate> chain(@Nullable SSLSession session) {
+    private static List<X509Certificate> certificateChain(@Nullable SSLSession session) {
         if (session == null) {
             return List.of();
         }

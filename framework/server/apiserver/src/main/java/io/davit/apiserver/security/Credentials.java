@@ -11,7 +11,7 @@ import org.springframework.http.server.reactive.ServerHttpRequest;
 /** The credentials that a client presents with a request. They are never logged. */
 public final class Credentials {
 
-    private static final String BEARER = "bearer ";
+    private static final String BEARER_PREFIX = "bearer ";
 
     private final @Nullable ClientConnection connection;
     private final HttpHeaders headers;
@@ -42,14 +42,15 @@ public final class Credentials {
                 ClientConnection.of(http),
                 http.getHeaders(),
                 request.info().path(),
-                bearer(request.authorization()),
+                parseBearerToken(request.authorization()),
                 Identity.SERVER_AUDIENCES,
                 unused -> {});
     }
 
     /** Creates credentials for the token of a TokenReview. */
     static Credentials token(String token, List<String> audiences, Consumer<String> rejections) {
-        return new Credentials(null, new HttpHeaders(), "", bearer(BEARER + token), audiences, rejections);
+        return new Credentials(
+                null, new HttpHeaders(), "", parseBearerToken(BEARER_PREFIX + token), audiences, rejections);
     }
 
     /** Returns the client certificate, which a trusted CA has signed, or null if none was presented. */
@@ -99,12 +100,12 @@ public final class Credentials {
     }
 
     /** As in kube-apiserver, exactly one space follows the scheme, and the token ends at the next space. */
-    private static String bearer(String authorization) {
+    private static String parseBearerToken(String authorization) {
         String header = authorization.strip();
-        if (!header.regionMatches(true, 0, BEARER, 0, BEARER.length())) {
+        if (!header.regionMatches(true, 0, BEARER_PREFIX, 0, BEARER_PREFIX.length())) {
             return "";
         }
-        int end = header.indexOf(' ', BEARER.length());
-        return header.substring(BEARER.length(), end < 0 ? header.length() : end);
+        int end = header.indexOf(' ', BEARER_PREFIX.length());
+        return header.substring(BEARER_PREFIX.length(), end < 0 ? header.length() : end);
     }
 }

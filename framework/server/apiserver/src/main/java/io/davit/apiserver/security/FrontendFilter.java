@@ -64,12 +64,12 @@ public final class FrontendFilter implements WebFilter {
 
     private Mono<Visitor> authenticate(ServerWebExchange exchange) {
         Credentials credentials = Credentials.of(ApiRequest.read(exchange, timeout));
-        return Mono.fromCallable(() -> visitor(credentials)).subscribeOn(SecurityFilter.BLOCKING_SCHEDULER);
+        return Mono.fromCallable(() -> toVisitor(credentials)).subscribeOn(SecurityFilter.BLOCKING_SCHEDULER);
     }
 
-    private @Nullable Visitor visitor(Credentials credentials) {
+    private @Nullable Visitor toVisitor(Credentials credentials) {
         Identity identity = authenticators.authenticateBlocking(credentials);
-        if (identity == null || identity.caller().groups().contains(Identity.UNAUTHENTICATED)) {
+        if (identity == null || identity.caller().groups().contains(Identity.UNAUTHENTICATED_GROUP)) {
             return null;
         }
         X509Certificate certificate = credentials.certificate();

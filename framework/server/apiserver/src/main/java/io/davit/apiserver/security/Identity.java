@@ -16,8 +16,8 @@ public record Identity(Caller caller, List<String> audiences) {
     /** The audience of this server. */
     static final List<String> SERVER_AUDIENCES = List.of(TokenSubresource.API_SERVER_AUDIENCE);
 
-    static final String UNAUTHENTICATED = "system:unauthenticated";
-    private static final String AUTHENTICATED = "system:authenticated";
+    static final String UNAUTHENTICATED_GROUP = "system:unauthenticated";
+    private static final String AUTHENTICATED_GROUP = "system:authenticated";
 
     public Identity {
         caller = withAuthenticatedGroup(caller);
@@ -37,11 +37,11 @@ public record Identity(Caller caller, List<String> audiences) {
     }
 
     private static Caller withAuthenticatedGroup(Caller caller) {
-        if (caller.groups().contains(AUTHENTICATED) || caller.groups().contains(UNAUTHENTICATED)) {
+        if (caller.groups().contains(AUTHENTICATED_GROUP) || caller.groups().contains(UNAUTHENTICATED_GROUP)) {
             return caller;
         }
         List<String> groups = new ArrayList<>(caller.groups());
-        groups.add(AUTHENTICATED);
+        groups.add(AUTHENTICATED_GROUP);
         return new Caller(caller.name(), caller.uid(), groups, caller.extra());
     }
 }

@@ -39,10 +39,10 @@ final class Impersonation {
     private static final String SERVICE_ACCOUNT_PREFIX = "system:serviceaccount:";
     private static final String ASSOCIATED_NODE = "associated-node";
     private static final String NODE_NAME = "authentication.kubernetes.io/node-name";
-    private static final String MASTERS = "system:masters";
-    private static final String ANONYMOUS = "system:anonymous";
-    private static final String AUTHENTICATED = "system:authenticated";
-    private static final String UNAUTHENTICATED = "system:unauthenticated";
+    private static final String MASTERS_GROUP = "system:masters";
+    private static final String ANONYMOUS_USER = "system:anonymous";
+    private static final String AUTHENTICATED_GROUP = "system:authenticated";
+    private static final String UNAUTHENTICATED_GROUP = "system:unauthenticated";
 
     private final Authorizer authorizer;
 
@@ -74,19 +74,19 @@ final class Impersonation {
     }
 
     private Caller impersonate(Caller requester, HttpHeaders headers, Action action) {
-        Caller target = read(headers);
+        Caller target = readRequestedUser(headers);
         if (target.name().isEmpty()) {
             if (target.uid().isEmpty()
                     && target.groups().isEmpty()
                     && target.extra().isEmpty()) {
                 return requester;
             }
-            throw ApiException.badRequest("requested " + format(target) + " without impersonating a user name");
+            throw ApiException.badRequest("requested " + formatUser(target) + " without impersonating a user name");
         }
         return withImpliedGroups(authorize(requester, target, action));
     }
 
-    private static Caller read(HttpHeaders headers) {
+    private static Caller readRequestedUser(HttpHeaders headers) {
         String name = "";
         String uid = "";
         List<String> groups = new ArrayList<>();
@@ -105,7 +105,7 @@ final class Impersonation {
                 default -> {
                     if (description.startsWith(EXTRA_PREFIX)) {
                         extra.computeIfAbsent(
-                                        unescape(description.substring(EXTRA_PREFIX.length())),
+                                        unescapeExtraKey(description.substring(EXTRA_PREFIX.length())),
                                         key -> new ArrayList<>())
                                 .addAll(values);
                     }
@@ -116,7 +116,7 @@ final class Impersonation {
     }
 
     /** Unescapes an extra key, which may contain characters that are not allowed in header names. */
-    private static String unescape(String key) {
+    private static String unescapeExtraKey(String key) {
         try {
             return URLDecoder.decode(key.replace("+", "%2B"), StandardCharsets.UTF_8);
         } catch (IllegalArgumentException notEscaped) {
@@ -190,10 +190,10 @@ final class Impersonation {
     }
 
     private static void requireUnprivileged(Caller target) {
-        if (target.groups().contains(MASTERS)) {
+        if (target.groups().contains(MASTERS_GROUP)) {
             throw ApiException.forbidden(
                     new GroupResource(AUTHENTICATION_GROUP, "groups"),
-                    MASTERS,
+                    MASTERS_GROUP,
                     "impersonating the system:masters group is not allowed");
         }
     }
@@ -242,15 +242,15 @@ final class Impersonation {
         if (groups.isEmpty() && isServiceAccount(target.name())) {
             groups.addAll(Caller.serviceAccount(account[2], account[3]).groups());
         }
-        boolean anonymous = target.name().equals(ANONYMOUS);
-        if (!groups.contains(UNAUTHENTICATED) && (anonymous || !groups.contains(AUTHENTICATED))) {
-            groups.add(anonymous ? UNAUTHENTICATED : AUTHENTICATED);
+        boolean anonymous = target.name().equals(ANONYMOUS_USER);
+        if (!groups.contains(UNAUTHENTICATED_GROUP) && (anonymous || !groups.contains(AUTHENTICATED_GROUP))) {
+            groups.add(anonymous ? UNAUTHENTICATED_GROUP : AUTHENTICATED_GROUP);
         }
         return new Caller(target.name(), target.uid(), groups, target.extra());
     }
 
     /** Formats the user as Go does, to match upstream's error message. */
-    private static String format(Caller target) {
+    private static String formatUser(Caller target) {
         String groups = target.groups().isEmpty() ? "(nil)" : formatList(target.groups());
         String extra = target.extra().isEmpty()
                 ? "(nil)"

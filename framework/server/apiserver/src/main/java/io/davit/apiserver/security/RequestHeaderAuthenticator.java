@@ -32,7 +32,10 @@ public final class RequestHeaderAuthenticator implements Authenticator {
         proxies.groupHeaders()
                 .forEach(header -> groups.addAll(credentials.headers().getOrEmpty(header)));
         return Identity.of(new Caller(
-                name, firstHeader(credentials.headers(), proxies.uidHeaders()), groups, extra(credentials.headers())));
+                name,
+                firstHeader(credentials.headers(), proxies.uidHeaders()),
+                groups,
+                readExtra(credentials.headers())));
     }
 
     private boolean isProxy(Credentials credentials) {
@@ -40,7 +43,7 @@ public final class RequestHeaderAuthenticator implements Authenticator {
         X509Certificate certificate = credentials.certificate();
         return connection != null
                 && certificate != null
-                && connection.remainingSeconds() >= 0
+                && connection.secondsUntilCertificateExpiry() >= 0
                 && (proxies.names().isEmpty() || proxies.names().contains(X509Authenticator.commonName(certificate)))
                 && connection.isSignedBy(proxies.authorities());
     }
@@ -54,7 +57,7 @@ public final class RequestHeaderAuthenticator implements Authenticator {
                 .orElse("");
     }
 
-    private Map<String, List<String>> extra(HttpHeaders headers) {
+    private Map<String, List<String>> readExtra(HttpHeaders headers) {
         Map<String, List<String>> extra = new TreeMap<>();
         for (String header : headers.headerNames()) {
             for (String prefix : proxies.extraPrefixes()) {

@@ -186,7 +186,7 @@ public final class SecurityFilter implements WebFilter {
     private Mono<Void> rejectUnauthenticated(ApiRequest request) {
         String id = audit.recordAuthenticationFailure(
                 request.info(),
-                () -> RequestAuditing.origin(request),
+                () -> RequestAuditing.originOf(request),
                 "Authentication failed, "
                         + (request.authorization().isEmpty() ? "no credentials provided" : "attempted: bearer"));
         setResponseHeader(request, "Audit-Id", id);
@@ -194,7 +194,7 @@ public final class SecurityFilter implements WebFilter {
     }
 
     private ApiRequest beginAudit(ApiRequest request, Caller authenticated) {
-        AuditContext auditContext = audit.begin(authenticated, request.info(), () -> RequestAuditing.origin(request));
+        AuditContext auditContext = audit.begin(authenticated, request.info(), () -> RequestAuditing.originOf(request));
         setResponseHeader(request, "Audit-Id", auditContext.id());
         return request.withAudit(auditContext);
     }
@@ -213,7 +213,7 @@ public final class SecurityFilter implements WebFilter {
         if (request.info().isLongRunning() && !request.info().verb().equals("watch")) {
             return response.apply(request);
         }
-        Flow flow = flowController.of(request.caller(), request.info());
+        Flow flow = flowController.classify(request.caller(), request.info());
         setResponseHeader(request, "X-Kubernetes-PF-FlowSchema-UID", flow.schemaUid());
         setResponseHeader(request, "X-Kubernetes-PF-PriorityLevel-UID", flow.levelUid());
         int width = flow.isExempt() ? 0 : flowController.estimateSeats(request.info());
@@ -244,7 +244,7 @@ public final class SecurityFilter implements WebFilter {
     }
 
     private ApiRequest authorize(ApiRequest request) {
-        request.deadline().check();
+        request.deadline().throwIfExpired();
         Action action = request.info().action();
         Decision decision = authorizer.decide(request.caller(), action);
         (decision.allowed() ? ALLOWED_REQUESTS : DENIED_REQUESTS).increment();

@@ -46,16 +46,16 @@ public final class WebhookTokenAuthenticator implements Authenticator, AutoClose
         if (credentials.token().isEmpty()) {
             return null;
         }
-        JsonNode status = client.fetchStatus(review(credentials));
+        JsonNode status = client.fetchStatus(buildReview(credentials));
         JsonNode user = status.path("user");
         String name = user.path("username").asString("");
         if (!status.path("authenticated").asBoolean(false) || name.isEmpty()) {
             return null;
         }
         Map<String, List<String>> extra = new TreeMap<>();
-        user.path("extra").properties().forEach(each -> extra.put(each.getKey(), strings(each.getValue())));
-        Caller caller = new Caller(name, user.path("uid").asString(""), strings(user.path("groups")), extra);
-        List<String> audiences = strings(status.path("audiences"));
+        user.path("extra").properties().forEach(each -> extra.put(each.getKey(), toStrings(each.getValue())));
+        Caller caller = new Caller(name, user.path("uid").asString(""), toStrings(user.path("groups")), extra);
+        List<String> audiences = toStrings(status.path("audiences"));
         return audiences.isEmpty() ? Identity.of(caller) : new Identity(caller, audiences);
     }
 
@@ -64,7 +64,7 @@ public final class WebhookTokenAuthenticator implements Authenticator, AutoClose
         client.close();
     }
 
-    private ObjectNode review(Credentials credentials) {
+    private ObjectNode buildReview(Credentials credentials) {
         ObjectNode review = Json.object().put("apiVersion", version).put("kind", "TokenReview");
         ObjectNode spec = review.putObject("spec").put("token", credentials.token());
         ArrayNode audiences = spec.putArray("audiences");
@@ -72,7 +72,7 @@ public final class WebhookTokenAuthenticator implements Authenticator, AutoClose
         return review;
     }
 
-    private static List<String> strings(JsonNode list) {
+    private static List<String> toStrings(JsonNode list) {
         List<String> texts = new ArrayList<>();
         list.forEach(each -> texts.add(each.asString("")));
         return texts;

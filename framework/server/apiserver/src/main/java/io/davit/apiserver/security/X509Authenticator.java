@@ -45,8 +45,8 @@ public final class X509Authenticator implements Authenticator {
                 || (caCertificates != null && !connection.isSignedBy(caCertificates.get()))) {
             return null;
         }
-        long secondsLeft = connection.remainingSeconds();
-        EXPIRATION_HISTOGRAM.add(secondsLeft);
+        long secondsLeft = connection.secondsUntilCertificateExpiry();
+        EXPIRATION_HISTOGRAM.observe(secondsLeft);
         // a connection may outlive its certificate
         return secondsLeft < 0 ? null : certified;
     }

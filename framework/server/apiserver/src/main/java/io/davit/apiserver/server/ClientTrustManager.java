@@ -79,14 +79,14 @@ final class ClientTrustManager extends X509ExtendedTrustManager {
 
     private void check(X509Certificate[] chain, Check check) throws CertificateException {
         try {
-            check.run(current());
+            check.run(currentTrustManager());
         } catch (CertificateException e) {
             logRejection(chain);
             throw e;
         }
     }
 
-    private X509ExtendedTrustManager current() {
+    private X509ExtendedTrustManager currentTrustManager() {
         TrustState cached = trustState;
         if (!cached.ca.equals(keyring.authority())) {
             cached = trustFor(keyring.authority());

@@ -20,7 +20,7 @@ public final class ResponseCompression {
 
     private ResponseCompression() {}
 
-    public static HttpServer of(HttpServer server) {
+    public static HttpServer enableOn(HttpServer server) {
         return server.compress(ResponseCompression::shouldCompress)
                 .compressOptions(GzipOption.builder().compressionLevel(LEVEL).build());
     }

@@ -40,7 +40,7 @@ public final class SecuredHandler implements HttpHandler {
 
     @Override
     public Mono<Void> handle(ServerHttpRequest request, ServerHttpResponse response) {
-        ServerWebExchange exchange = new PlainExchange(request, response);
+        ServerWebExchange exchange = new MinimalWebExchange(request, response);
         try {
             return filterChain.filter(exchange);
         } catch (RuntimeException e) {

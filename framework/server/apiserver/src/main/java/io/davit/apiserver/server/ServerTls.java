@@ -40,7 +40,8 @@ public final class ServerTls {
     /**
      * @param others the client CAs in addition to the keyring's, such as those of proxies
      */
-    public static SslContext context(Keyring keyring, Supplier<Credential> serving, List<X509Certificate> others) {
+    public static SslContext createContext(
+            Keyring keyring, Supplier<Credential> serving, List<X509Certificate> others) {
         try {
             SSLContext tls = SSLContext.getInstance("TLS");
             tls.init(

@@ -31,15 +31,15 @@ public final class Statuses {
 
     /** Builds a failure Status. {@code details} is omitted only for {@link Details#NONE}. */
     @SuppressWarnings("ReferenceEquality") // compared by identity: NONE means absent, which differs from empty details
-    public static ObjectNode of(ApiException rejection) {
-        ObjectNode status = status("Failure");
-        put((ObjectNode) status.path("metadata"), "continue", rejection.continueToken());
+    public static ObjectNode fromException(ApiException rejection) {
+        ObjectNode status = newStatus("Failure");
+        putIfNotEmpty((ObjectNode) status.path("metadata"), "continue", rejection.continueToken());
         status.put("message", rejection.message());
         if (!rejection.reason().word().isEmpty()) {
             status.put("reason", rejection.reason().word());
         }
         if (rejection.details() != Details.NONE) {
-            status.set("details", details(rejection.details()));
+            status.set("details", detailsToJson(rejection.details()));
         }
         status.put("code", rejection.code());
         return status;
@@ -68,9 +68,9 @@ public final class Statuses {
 
     /** Builds a success Status, as for a deletion. */
     public static ObjectNode success(@Nullable Details details) {
-        ObjectNode status = status("Success");
+        ObjectNode status = newStatus("Success");
         if (details != null) {
-            status.set("details", details(details));
+            status.set("details", detailsToJson(details));
         }
         return status;
     }
@@ -93,7 +93,7 @@ public final class Statuses {
         return new ApiException(Reason.UNAUTHORIZED, "Unauthorized");
     }
 
-    private static ObjectNode status(String outcome) {
+    private static ObjectNode newStatus(String outcome) {
         ObjectNode status = Json.object();
         status.put("kind", "Status");
         status.put("apiVersion", "v1");
@@ -102,14 +102,14 @@ public final class Statuses {
         return status;
     }
 
-    private static ObjectNode details(Details details) {
+    private static ObjectNode detailsToJson(Details details) {
         ObjectNode node = Json.object();
-        put(node, "name", details.name());
-        put(node, "group", details.group());
-        put(node, "kind", details.kind());
-        put(node, "uid", details.uid());
+        putIfNotEmpty(node, "name", details.name());
+        putIfNotEmpty(node, "group", details.group());
+        putIfNotEmpty(node, "kind", details.kind());
+        putIfNotEmpty(node, "uid", details.uid());
         if (!details.causes().isEmpty()) {
-            node.set("causes", causes(details.causes()));
+            node.set("causes", causesToJson(details.causes()));
         }
         if (details.retryAfterSeconds() != 0) {
             node.put("retryAfterSeconds", details.retryAfterSeconds());
@@ -117,18 +117,18 @@ public final class Statuses {
         return node;
     }
 
-    private static ArrayNode causes(List<Cause> causes) {
+    private static ArrayNode causesToJson(List<Cause> causes) {
         ArrayNode list = Json.array();
         for (Cause cause : causes) {
             ObjectNode node = list.addObject();
-            put(node, "reason", cause.reason());
-            put(node, "message", cause.message());
-            put(node, "field", cause.field());
+            putIfNotEmpty(node, "reason", cause.reason());
+            putIfNotEmpty(node, "message", cause.message());
+            putIfNotEmpty(node, "field", cause.field());
         }
         return list;
     }
 
-    private static void put(ObjectNode node, String field, String value) {
+    private static void putIfNotEmpty(ObjectNode node, String field, String value) {
         if (!value.isEmpty()) {
             node.put(field, value);
         }

@@ -66,7 +66,7 @@ final class OpenTelemetryTracing implements Tracing {
     public Span startSpan(String method, RequestInfo info, HttpHeaders headers, User user) {
         return new OpenTelemetrySpan(
                 tracer,
-                tracer.spanBuilder(name(method, info))
+                tracer.spanBuilder(spanName(method, info))
                         .setSpanKind(SpanKind.SERVER)
                         .setParent(parent(headers, RoleAuthorizer.isAdministrator(user)))
                         .setAttribute(METHOD, method)
@@ -75,7 +75,7 @@ final class OpenTelemetryTracing implements Tracing {
     }
 
     /** Builds the span name without object names, so that similar requests are grouped. */
-    private static String name(String method, RequestInfo info) {
+    private static String spanName(String method, RequestInfo info) {
         if (!info.resourceRequest()) {
             return method;
         }

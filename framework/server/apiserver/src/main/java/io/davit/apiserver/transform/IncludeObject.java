@@ -12,7 +12,7 @@ enum IncludeObject {
 
     /** Parses {@code includeObject}, which defaults to metadata. */
     static IncludeObject of(Query query) {
-        String text = query.first("includeObject");
+        String text = query.firstValue("includeObject");
         return switch (text) {
             case "", "Metadata" -> METADATA;
             case "None" -> NONE;

@@ -17,7 +17,7 @@ public record ObjectVersions(ObjectNode served, ObjectNode stored) {
     /** @param json the object in the served version */
     public static ObjectVersions of(ServedVersion servedVersion, CachedObject object, byte[] json) {
         ObjectNode parsed = Json.parseObject(json);
-        boolean asStored = servedVersion.definition().custom() || servedVersion.isServedAsStored(object);
+        boolean asStored = servedVersion.definition().isCustomResource() || servedVersion.isServedAsStored(object);
         return new ObjectVersions(parsed, asStored ? parsed : object.tree());
     }
 
@@ -30,9 +30,13 @@ public record ObjectVersions(ObjectNode served, ObjectNode stored) {
             return of(servedVersion, object, json);
         }
         ObjectNode parsed = Json.object()
-                .putRawValue("metadata", new RawValue(new String(StoredJson.metadata(json), StandardCharsets.UTF_8)));
+                .putRawValue(
+                        "metadata", new RawValue(new String(StoredJson.extractMetadata(json), StandardCharsets.UTF_8)));
         return new ObjectVersions(
                 parsed,
-                Json.parseObject(servedVersion.definition().custom() ? json : StoredJson.withEmptyManagedFields(json)));
+                Json.parseObject(
+                        servedVersion.definition().isCustomResource()
+                                ? json
+                                : StoredJson.withEmptyManagedFields(json)));
     }
 }

@@ -55,7 +55,7 @@ public final class Transformer {
 
     /** Applies {@code relativeTo}, Davit's parameter for the time that the ages in a Table refer to. */
     private static Clock clockOf(Query query, Clock clock) {
-        String text = query.first("relativeTo");
+        String text = query.firstValue("relativeTo");
         if (text.isEmpty()) {
             return clock;
         }
@@ -71,8 +71,8 @@ public final class Transformer {
     public ObjectNode transformObject(ObjectVersions object) {
         return switch (transform) {
             case Transform.None none -> object.served();
-            case Transform.Table table -> table(table, metadataOf(object), List.of(object), true);
-            case Transform.Metadata metadata -> metadata(object, metadata.version());
+            case Transform.Table table -> toTable(table, tableMetadata(object), List.of(object), true);
+            case Transform.Metadata metadata -> toPartialMetadata(object, metadata.version());
             case Transform.MetadataList list ->
                 throw notAcceptable("you requested PartialObjectMetadataList, but the requested object is not a list ("
                         + kind + ")");
@@ -90,7 +90,7 @@ public final class Transformer {
     /** Transforms the object of a watch event. Only the {@code first} Table includes the column definitions. */
     public ObjectNode transformEvent(ObjectVersions object, boolean first) {
         return transform instanceof Transform.Table table
-                ? table(table, metadataOf(object), List.of(object), first)
+                ? toTable(table, tableMetadata(object), List.of(object), first)
                 : transformObject(object);
     }
 
@@ -103,16 +103,16 @@ public final class Transformer {
         return switch (transform) {
             case Transform.None none ->
                 throw new IllegalStateException("only Table and metadata lists can be transformed");
-            case Transform.Table table -> table(table, metadata, objects, true);
+            case Transform.Table table -> toTable(table, metadata, objects, true);
             case Transform.Metadata one ->
                 throw notAcceptable(
                         "you requested PartialObjectMetadata, but the requested object is a list (" + kind + "List)");
-            case Transform.MetadataList list -> metadataList(metadata, objects, list.version());
+            case Transform.MetadataList list -> toPartialMetadataList(metadata, objects, list.version());
         };
     }
 
     /**
-     * Returns whether a list can be streamed as a {@link #emptyList} and one {@link #element} per object. Empty lists and
+     * Returns whether a list can be streamed as a {@link #emptyList} and one {@link #toListElement} per object. Empty lists and
      * Tables with sorted rows cannot.
      */
     public boolean isStreamable(List<?> objects) {
@@ -146,29 +146,29 @@ public final class Transformer {
     }
 
     /** Returns the list element for an object: a row or its metadata. */
-    public ObjectNode element(ObjectVersions object) {
+    public ObjectNode toListElement(ObjectVersions object) {
         return switch (transform) {
             case Transform.None none -> object.served();
-            case Transform.Table table -> row(object, table.version());
-            case Transform.Metadata one -> metadata(object, one.version());
-            case Transform.MetadataList list -> metadata(object, list.version());
+            case Transform.Table table -> toRow(object, table.version());
+            case Transform.Metadata one -> toPartialMetadata(object, one.version());
+            case Transform.MetadataList list -> toPartialMetadata(object, list.version());
         };
     }
 
-    private ObjectNode table(
+    private ObjectNode toTable(
             Transform.Table table, ObjectNode metadata, List<ObjectVersions> objects, boolean withColumns) {
         ObjectNode document = withTypeMeta("Table", table.version());
         document.set("metadata", metadata);
         if (withColumns) {
             ArrayNode columns = document.putArray("columnDefinitions");
             for (TableColumn column : printer.columns()) {
-                columns.add(column.json());
+                columns.add(column.toJson());
             }
         } else {
             document.putNull("columnDefinitions");
         }
         ArrayNode rows = document.putArray("rows");
-        sort(objects).forEach(object -> rows.add(row(object, table.version())));
+        sort(objects).forEach(object -> rows.add(toRow(object, table.version())));
         return document;
     }
 
@@ -181,23 +181,23 @@ public final class Transformer {
                         .toList();
     }
 
-    private ObjectNode row(ObjectVersions object, String version) {
+    private ObjectNode toRow(ObjectVersions object, String version) {
         ObjectNode row = Json.object();
         row.set("cells", printer.cells(object.stored(), clock.instant()));
         List<RowCondition> conditions = printer.conditions(object.stored());
         if (!conditions.isEmpty()) {
             ArrayNode list = row.putArray("conditions");
-            conditions.forEach(condition -> list.add(condition.json()));
+            conditions.forEach(condition -> list.add(condition.toJson()));
         }
         switch (include) {
             case NONE -> row.putNull("object");
-            case METADATA -> row.set("object", metadata(object, version));
+            case METADATA -> row.set("object", toPartialMetadata(object, version));
             case OBJECT -> row.set("object", object.served());
         }
         return row;
     }
 
-    private static ObjectNode metadataList(ObjectNode metadata, List<ObjectVersions> objects, String version) {
+    private static ObjectNode toPartialMetadataList(ObjectNode metadata, List<ObjectVersions> objects, String version) {
         ObjectNode document = withTypeMeta("PartialObjectMetadataList", version);
         document.set("metadata", metadata);
         if (objects.isEmpty()) {
@@ -205,11 +205,11 @@ public final class Transformer {
             return document.putNull("items");
         }
         ArrayNode items = document.putArray("items");
-        objects.forEach(object -> items.add(metadata(object, version)));
+        objects.forEach(object -> items.add(toPartialMetadata(object, version)));
         return document;
     }
 
-    private static ObjectNode metadata(ObjectVersions object, String version) {
+    private static ObjectNode toPartialMetadata(ObjectVersions object, String version) {
         ObjectNode document = withTypeMeta("PartialObjectMetadata", version);
         JsonNode metadata = object.served().get("metadata");
         document.set("metadata", metadata == null ? Json.object() : metadata);
@@ -217,7 +217,7 @@ public final class Transformer {
     }
 
     /** Returns the metadata of a single-object Table, which holds the object's resourceVersion. */
-    private static ObjectNode metadataOf(ObjectVersions object) {
+    private static ObjectNode tableMetadata(ObjectVersions object) {
         ObjectNode metadata = Json.object();
         String version =
                 object.served().path("metadata").path("resourceVersion").asString("");

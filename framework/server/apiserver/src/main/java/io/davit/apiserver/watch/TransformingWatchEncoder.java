@@ -28,14 +28,14 @@ public final class TransformingWatchEncoder implements WatchEncoder {
     private final ServedVersion servedVersion;
     private final Encoding encoding;
     private final Transformer transformer;
-    private final @Nullable String beforeMetadata;
-    private boolean started;
+    private final @Nullable String metadataPrefix;
+    private boolean firstEventEncoded;
 
     public TransformingWatchEncoder(ServedVersion servedVersion, Encoding encoding, Transformer transformer) {
         this.servedVersion = servedVersion;
         this.encoding = encoding;
         this.transformer = transformer;
-        this.beforeMetadata = transformer.metadataPrefix();
+        this.metadataPrefix = transformer.metadataPrefix();
     }
 
     @Override
@@ -45,10 +45,10 @@ public final class TransformingWatchEncoder implements WatchEncoder {
             return Protobuf.watchFrame(type, json);
         }
         return encoding != Encoding.PROTOBUF
-                        && beforeMetadata != null
+                        && metadataPrefix != null
                         && servedVersion.current().isServedAsStored(object)
-                ? metadataLine(type, json)
-                : frame(type, ObjectVersions.of(servedVersion, object, json));
+                ? encodeMetadataLine(type, json)
+                : encodeFrame(type, ObjectVersions.of(servedVersion, object, json));
     }
 
     @Override
@@ -56,7 +56,7 @@ public final class TransformingWatchEncoder implements WatchEncoder {
         return transformer.producesTables()
                 ? encodeEvent(type, object)
                 : from.frame(
-                        new Shared(servedVersion.current().codec().view(), type, encoding, beforeMetadata),
+                        new Shared(servedVersion.current().codec().view(), type, encoding, metadataPrefix),
                         () -> encodeEvent(type, object));
     }
 
@@ -67,11 +67,11 @@ public final class TransformingWatchEncoder implements WatchEncoder {
             @Nullable String beforeMetadata) {}
 
     /** Copies the metadata without parsing it, because the garbage collector watches the metadata of every object. */
-    private byte[] metadataLine(String type, byte[] stored) {
+    private byte[] encodeMetadataLine(String type, byte[] stored) {
         ByteArrayOutputStream line = new ByteArrayOutputStream(stored.length + FRAME_OVERHEAD);
         line.writeBytes(
-                ("{\"type\":\"" + type + "\",\"object\":" + beforeMetadata).getBytes(StandardCharsets.US_ASCII));
-        line.writeBytes(StoredJson.metadata(stored));
+                ("{\"type\":\"" + type + "\",\"object\":" + metadataPrefix).getBytes(StandardCharsets.US_ASCII));
+        line.writeBytes(StoredJson.extractMetadata(stored));
         line.writeBytes("}}\n".getBytes(StandardCharsets.US_ASCII));
         return line.toByteArray();
     }
@@ -79,21 +79,21 @@ public final class TransformingWatchEncoder implements WatchEncoder {
     @Override
     public byte[] encodeBookmark(long revision, boolean initialEventsEnd) {
         ObjectNode object = WatchEncoder.bookmarkObject(servedVersion, revision, initialEventsEnd);
-        return frame("BOOKMARK", new ObjectVersions(object, object));
+        return encodeFrame("BOOKMARK", new ObjectVersions(object, object));
     }
 
     @Override
     public byte[] encodeError(ApiException rejection) {
-        return line("ERROR", Statuses.of(rejection));
+        return encodeLine("ERROR", Statuses.fromException(rejection));
     }
 
-    private byte[] frame(String type, ObjectVersions object) {
-        ObjectNode document = transformer.transformEvent(object, !started);
-        started = true;
-        return line(type, document);
+    private byte[] encodeFrame(String type, ObjectVersions object) {
+        ObjectNode document = transformer.transformEvent(object, !firstEventEncoded);
+        firstEventEncoded = true;
+        return encodeLine(type, document);
     }
 
-    private byte[] line(String type, ObjectNode object) {
+    private byte[] encodeLine(String type, ObjectNode object) {
         if (encoding == Encoding.PROTOBUF) {
             return Protobuf.watchFrame(type, Json.bytes(object));
         }

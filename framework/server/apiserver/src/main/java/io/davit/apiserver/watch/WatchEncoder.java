@@ -68,15 +68,15 @@ public interface WatchEncoder {
         @Override
         public byte[] encodeBookmark(long revision, boolean initialEventsEnd) {
             ObjectNode object = bookmarkObject(servedVersion, revision, initialEventsEnd);
-            return line(Json.object().put("type", "BOOKMARK").set("object", object));
+            return encodeLine(Json.object().put("type", "BOOKMARK").set("object", object));
         }
 
         @Override
         public byte[] encodeError(ApiException rejection) {
-            return line(Json.object().put("type", "ERROR").set("object", Statuses.of(rejection)));
+            return encodeLine(Json.object().put("type", "ERROR").set("object", Statuses.fromException(rejection)));
         }
 
-        private static byte[] line(tools.jackson.databind.JsonNode tree) {
+        private static byte[] encodeLine(tools.jackson.databind.JsonNode tree) {
             byte[] json = Json.bytes(tree);
             byte[] line = java.util.Arrays.copyOf(json, json.length + 1);
             line[json.length] = '\n';

@@ -1,7 +1,7 @@
 package io.davit.apiserver.watch;
 
 import io.davit.apiserver.status.Statuses;
-import io.davit.apiserver.threads.Workers;
+import io.davit.apiserver.threads.WorkerPools;
 import io.davit.model.GroupVersionResource;
 import io.davit.model.error.ApiException;
 import io.davit.model.error.Cause;
@@ -133,7 +133,7 @@ public final class WatchStream {
     }
 
     private Executor workers() {
-        return servedVersion.stored().isCached() ? Workers.SHORT_TASKS : Workers.LONG_TASKS;
+        return servedVersion.stored().isCached() ? WorkerPools.SHORT_TASKS : WorkerPools.LONG_TASKS;
     }
 
     /** Emits one frame at a time. */
@@ -163,7 +163,7 @@ public final class WatchStream {
 
         private Iterator<CachedObject> initialObjects = Collections.emptyIterator();
         private @Nullable Long endBookmarkRevision;
-        private byte @Nullable [] error;
+        private byte @Nullable [] errorFrame;
         private final Disposable.Composite timers = reactor.core.Disposables.composite();
         private volatile @Nullable CacheWatcher watcher;
         /** True until the initial events are sent. */
@@ -177,7 +177,7 @@ public final class WatchStream {
         private final FlushRateLimiter flushLimiter = new FlushRateLimiter(System.nanoTime());
 
         /** Whether the last batch was full, in which case a delay would only slow the stream down. */
-        private boolean backlog;
+        private boolean hasBacklog;
 
         WatchSubscription(
                 Subscriber<? super byte[]> subscriber,
@@ -203,7 +203,7 @@ public final class WatchStream {
             }
             if (start.sendInitialEvents() && start.minRevision() > cache.revision()) {
                 BLOCKING_EXECUTOR.execute(() -> {
-                    if (cache.await(start.minRevision(), TIMEOUT)) {
+                    if (cache.awaitRevision(start.minRevision(), TIMEOUT)) {
                         open(cache);
                     } else {
                         fail(tooLargeResourceVersion(cache));
@@ -257,7 +257,7 @@ public final class WatchStream {
 
         /** Ends the stream with an error event. */
         private void fail(ApiException rejection) {
-            error = watchEncoder.encodeError(rejection);
+            errorFrame = watchEncoder.encodeError(rejection);
             finished = true;
             resume();
         }
@@ -295,8 +295,8 @@ public final class WatchStream {
         }
 
         private void dispatch() {
-            long wait = backlog ? 0 : flushLimiter.reserve(System.nanoTime());
-            if (eventLoop != null && !initializing && !backlog) {
+            long wait = hasBacklog ? 0 : flushLimiter.reserve(System.nanoTime());
+            if (eventLoop != null && !initializing && !hasBacklog) {
                 onEventLoop(eventLoop, wait);
             } else if (wait == 0) {
                 offload();
@@ -349,7 +349,7 @@ public final class WatchStream {
                     break;
                 }
                 requested.decrementAndGet();
-                backlog = next.length >= maxBatchBytes;
+                hasBacklog = next.length >= maxBatchBytes;
                 subscriber.onNext(next);
             }
             if (!cancelled && isDone()) {
@@ -364,7 +364,7 @@ public final class WatchStream {
             if (open != null && open.fellBehind()) {
                 return true;
             }
-            if (initialObjects.hasNext() || endBookmarkRevision != null || error != null) {
+            if (initialObjects.hasNext() || endBookmarkRevision != null || errorFrame != null) {
                 return false;
             }
             return finished || (open != null && (timedOut || (open.isTerminated() && !open.hasNext())));
@@ -421,7 +421,7 @@ public final class WatchStream {
                 return null;
             }
             for (CacheEvent event = open.next(); event != null; event = open.next()) {
-                byte[] frame = event.key().startsWith(keyPrefix) ? frame(event) : null;
+                byte[] frame = event.key().startsWith(keyPrefix) ? encodeFrame(event) : null;
                 if (frame != null) {
                     return frame;
                 }
@@ -446,13 +446,13 @@ public final class WatchStream {
                 endBookmarkRevision = null;
                 return watchEncoder.encodeBookmark(initialEnd, true);
             }
-            byte[] next = error;
-            error = null;
+            byte[] next = errorFrame;
+            errorFrame = null;
             return next;
         }
 
         /** Encodes a change for this watch, taking into account that an object may enter or leave the selection. */
-        private byte @Nullable [] frame(CacheEvent event) {
+        private byte @Nullable [] encodeFrame(CacheEvent event) {
             CachedObject now = event.object();
             CachedObject before = event.previous();
             boolean desired = now != null && selection.test(now);

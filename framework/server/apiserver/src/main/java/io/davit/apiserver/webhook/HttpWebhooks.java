@@ -61,7 +61,7 @@ public final class HttpWebhooks implements WebhookClientFactory, AutoCloseable {
         WebhookUsers pluginUsers = users.getOrDefault(plugin, WebhookUsers.NONE);
         return (endpoint, review, timeout) -> new Call(services, pluginUsers, endpoint, timeout)
                 .send(Json.bytes(review))
-                .json();
+                .parseBody();
     }
 
     @Override
@@ -70,7 +70,8 @@ public final class HttpWebhooks implements WebhookClientFactory, AutoCloseable {
     }
 
     /** @param review null for a GET request */
-    private static ClassicHttpRequest request(WebhookRequestUrl url, WebhookUsers.User user, byte @Nullable [] review) {
+    private static ClassicHttpRequest buildRequest(
+            WebhookRequestUrl url, WebhookUsers.User user, byte @Nullable [] review) {
         ClassicHttpRequest request =
                 new BasicClassicHttpRequest(review == null ? "GET" : "POST", null, null, url.path() + url.query());
         request.addHeader(HttpHeaders.HOST, url.authority());
@@ -87,10 +88,11 @@ public final class HttpWebhooks implements WebhookClientFactory, AutoCloseable {
         return request;
     }
 
-    private SSLContext context(TlsKey of) {
+    private SSLContext sslContextFor(TlsKey key) {
         synchronized (contexts) {
             return contexts.computeIfAbsent(
-                    of, any -> WebhookTls.context(of.caBundle(), of.user().certificate()));
+                    key,
+                    any -> WebhookTls.createContext(key.caBundle(), key.user().certificate()));
         }
     }
 
@@ -115,7 +117,7 @@ public final class HttpWebhooks implements WebhookClientFactory, AutoCloseable {
             for (int retries = 0; ; retries++) {
                 WebhookHttpResponse response = followRedirects(review);
                 Duration delay = response.retryDelay();
-                if (delay == null || retries == MAX_RETRIES || delay.compareTo(remaining()) >= 0) {
+                if (delay == null || retries == MAX_RETRIES || delay.compareTo(remainingTime()) >= 0) {
                     return response;
                 }
                 try {
@@ -142,16 +144,16 @@ public final class HttpWebhooks implements WebhookClientFactory, AutoCloseable {
         }
 
         private WebhookHttpResponse exchange(WebhookRequestUrl url, byte @Nullable [] review) {
-            InetSocketAddress address = address(url);
-            WebhookUsers.User user = credentials.of(url.host(), url.port());
-            ClassicHttpRequest request = request(url, user, review);
+            InetSocketAddress address = resolveAddress(url);
+            WebhookUsers.User user = credentials.userFor(url.host(), url.port());
+            ClassicHttpRequest request = buildRequest(url, user, review);
             Span span = Span.current().startClientSpan(request.getMethod() + " " + url.withoutQuery());
             int code = 0;
             try {
                 span.propagate(request::addHeader);
-                SSLContext tls = context(new TlsKey(endpoint.caBundle(), user));
+                SSLContext tls = sslContextFor(new TlsKey(endpoint.caBundle(), user));
                 WebhookHttpResponse response =
-                        connections.send(new HttpsConnection.Route(address, url.host(), tls), request, remaining());
+                        connections.send(new HttpsConnection.Route(address, url.host(), tls), request, remainingTime());
                 code = response.code();
                 return response;
             } catch (IOException | TimeoutException e) {
@@ -163,18 +165,18 @@ public final class HttpWebhooks implements WebhookClientFactory, AutoCloseable {
             }
         }
 
-        private InetSocketAddress address(WebhookRequestUrl url) {
+        private InetSocketAddress resolveAddress(WebhookRequestUrl url) {
             WebhookEndpoint.Service service = endpoint.service();
             try {
                 return service != null && service.host().equals(url.host()) && service.port() == url.port()
-                        ? services.of(service)
+                        ? services.resolveService(service)
                         : services.resolveHost(url.host(), url.port());
             } catch (WebhookCallException e) {
                 throw url.failure(e.message());
             }
         }
 
-        private Duration remaining() {
+        private Duration remainingTime() {
             return Duration.ofNanos(deadline - System.nanoTime());
         }
     }

@@ -42,34 +42,34 @@ public final class ServiceResolver {
     }
 
     /** @throws WebhookCallException if it has no address, or only simulated ones */
-    public InetSocketAddress of(WebhookEndpoint.Service desired) {
-        CachedObject cached = catalog.get(SERVICES, desired.namespace(), desired.name());
+    public InetSocketAddress resolveService(WebhookEndpoint.Service serviceRef) {
+        CachedObject cached = catalog.get(SERVICES, serviceRef.namespace(), serviceRef.name());
         if (cached == null) {
-            throw new WebhookCallException("service " + Json.quote(desired.name()) + " not found");
+            throw new WebhookCallException("service " + Json.quote(serviceRef.name()) + " not found");
         }
         JsonNode spec = cached.tree().path("spec");
         if (spec.path("type").asString("").equals("ExternalName")) {
-            return resolveHost(spec.path("externalName").asString(""), desired.port());
+            return resolveHost(spec.path("externalName").asString(""), serviceRef.port());
         }
         JsonNode port = spec.path("ports").values().stream()
-                .filter(each -> each.path("port").asInt(0) == desired.port())
+                .filter(each -> each.path("port").asInt(0) == serviceRef.port())
                 .findFirst()
-                .orElseThrow(() -> new WebhookCallException(
-                        "no service port " + desired.port() + " found for service " + Json.quote(desired.name())));
-        InetSocketAddress endpoint = pickEndpoint(desired, port.path("name").asString(""));
+                .orElseThrow(() -> new WebhookCallException("no service port " + serviceRef.port()
+                        + " found for service " + Json.quote(serviceRef.name())));
+        InetSocketAddress endpoint = pickEndpoint(serviceRef, port.path("name").asString(""));
         if (endpoint != null) {
             return endpoint;
         }
         String clusterIp = spec.path("clusterIP").asString("");
         if (clusterIp.isEmpty() || clusterIp.equals("None")) {
-            throw new WebhookCallException("no endpoints available for service " + Json.quote(desired.name()));
+            throw new WebhookCallException("no endpoints available for service " + Json.quote(serviceRef.name()));
         }
         if (simulatedNodes.areAllSimulated()) {
             throw new WebhookCallException(
                     "no endpoints available for service %s, and its pods would be simulated and run no code: %s"
-                            .formatted(Json.quote(desired.name()), SIMULATED_NODE_HINT));
+                            .formatted(Json.quote(serviceRef.name()), SIMULATED_NODE_HINT));
         }
-        return new InetSocketAddress(clusterIp, desired.port());
+        return new InetSocketAddress(clusterIp, serviceRef.port());
     }
 
     /** @throws WebhookCallException if the host is an address of a simulated node or its pods */
@@ -86,9 +86,9 @@ public final class ServiceResolver {
     private record Endpoint(JsonNode entry, String host, int port) {}
 
     /** Returns a random ready endpoint that is not simulated, or null if none is ready. */
-    private @Nullable InetSocketAddress pickEndpoint(WebhookEndpoint.Service desired, String portName) {
+    private @Nullable InetSocketAddress pickEndpoint(WebhookEndpoint.Service serviceRef, String portName) {
         List<Endpoint> ready = new ArrayList<>();
-        slices(catalog, desired.namespace(), desired.name())
+        listEndpointSlices(catalog, serviceRef.namespace(), serviceRef.name())
                 .forEach(slice -> collectReadyEndpoints(slice, portName, ready));
         if (ready.isEmpty()) {
             return null;
@@ -101,14 +101,14 @@ public final class ServiceResolver {
             Endpoint first = ready.getFirst();
             String pod = first.entry().at("/targetRef/name").asString(first.host());
             throw new WebhookCallException("pod %s of service %s is simulated and runs no code: %s"
-                    .formatted(Json.quote(pod), Json.quote(desired.name()), SIMULATED_NODE_HINT));
+                    .formatted(Json.quote(pod), Json.quote(serviceRef.name()), SIMULATED_NODE_HINT));
         }
         Endpoint selected = real.get(ThreadLocalRandom.current().nextInt(real.size()));
         return new InetSocketAddress(selected.host(), selected.port());
     }
 
     /** The EndpointSlices of a service. */
-    public static List<ObjectNode> slices(Catalog catalog, String namespace, String service) {
+    public static List<ObjectNode> listEndpointSlices(Catalog catalog, String namespace, String service) {
         ServedVersion slices = catalog.find(ENDPOINT_SLICES);
         return slices == null
                 ? List.of()

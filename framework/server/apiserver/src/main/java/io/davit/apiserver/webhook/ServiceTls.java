@@ -23,19 +23,19 @@ public final class ServiceTls {
      * @param host the name or address that the server's certificate must match
      */
     public static HttpClient secure(HttpClient client, SSLContext trust, String host) {
-        SslContext tls = context(trust);
+        SslContext tls = createContext(trust);
         return client.secure(spec -> spec.sslContext(tls).handlerConfigurator(handler -> setServerName(handler, host)));
     }
 
     /** Creates the TLS handler for one connection. */
-    public static SslHandler handler(SslContext tls, ByteBufAllocator allocator, String host) {
+    public static SslHandler createHandler(SslContext tls, ByteBufAllocator allocator, String host) {
         SslHandler handler = tls.newHandler(allocator);
         setServerName(handler, host);
         return handler;
     }
 
     /** Creates a client context for HTTP/1.1. */
-    public static SslContext context(SSLContext trust) {
+    public static SslContext createContext(SSLContext trust) {
         return new JdkSslContext(
                 trust,
                 true,

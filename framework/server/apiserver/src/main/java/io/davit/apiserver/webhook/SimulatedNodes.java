@@ -52,7 +52,7 @@ final class SimulatedNodes {
             return false;
         }
         CachedObject node = catalog.get(NODES, "", name);
-        return node != null && node.isReadable() && node.read(READER).isSimulated();
+        return node != null && node.isReadable() && node.readMemoized(READER).isSimulated();
     }
 
     /**
@@ -82,6 +82,6 @@ final class SimulatedNodes {
                 ? Stream.empty()
                 : nodes.stored().cache().list(nodes.stored().prefix()).objects().stream()
                         .filter(CachedObject::isReadable)
-                        .map(node -> node.read(READER));
+                        .map(node -> node.readMemoized(READER));
     }
 }

@@ -80,13 +80,13 @@ public final class Tunnel extends ChannelInboundHandlerAdapter {
                         if (connected.isSuccess()) {
                             rejected.onDispose(connected.channel()::close);
                         } else {
-                            rejected.error(cause(connected.cause()));
+                            rejected.error(causeOrChannelClosed(connected.cause()));
                         }
                     });
         });
     }
 
-    private static Throwable cause(@Nullable Throwable cause) {
+    private static Throwable causeOrChannelClosed(@Nullable Throwable cause) {
         return cause == null ? new ClosedChannelException() : cause;
     }
 
@@ -96,7 +96,7 @@ public final class Tunnel extends ChannelInboundHandlerAdapter {
             if (handshake.isSuccess()) {
                 node.writeAndFlush(request);
             } else {
-                rejectionSink.error(cause(handshake.cause()));
+                rejectionSink.error(causeOrChannelClosed(handshake.cause()));
             }
         }
     }
@@ -181,9 +181,9 @@ public final class Tunnel extends ChannelInboundHandlerAdapter {
             }
         }
 
-        private void setAutoRead(boolean desired) {
+        private void setAutoRead(boolean enabled) {
             if (context != null) {
-                context.channel().config().setAutoRead(desired);
+                context.channel().config().setAutoRead(enabled);
             }
         }
 

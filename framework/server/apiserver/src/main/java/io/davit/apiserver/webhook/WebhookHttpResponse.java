@@ -56,7 +56,7 @@ record WebhookHttpResponse(int code, String contentType, String location, String
                 : null;
     }
 
-    ObjectNode json() {
+    ObjectNode parseBody() {
         if (code < 200 || code > 206) {
             throw new WebhookCallException(errorMessage());
         }
@@ -75,7 +75,7 @@ record WebhookHttpResponse(int code, String contentType, String location, String
     private String errorMessage() {
         // only text bodies are included
         String text = contentType.startsWith("text/") ? new String(body, StandardCharsets.UTF_8).strip() : "";
-        String statusMessage = status();
+        String statusMessage = statusMessage();
         if (statusMessage != null) {
             return statusMessage;
         }
@@ -95,7 +95,7 @@ record WebhookHttpResponse(int code, String contentType, String location, String
         };
     }
 
-    private @Nullable String status() {
+    private @Nullable String statusMessage() {
         try {
             ObjectNode status = Json.parseObject(Unicode.json(body));
             String message = status.path("message").asString("");

@@ -23,7 +23,7 @@ final class WebhookTls {
      * @param caBundle the only trusted CAs, as base64-encoded PEM; empty for the system trust store
      * @param user the client certificate; null for none
      */
-    static SSLContext context(String caBundle, @Nullable Credential user) {
+    static SSLContext createContext(String caBundle, @Nullable Credential user) {
         try {
             byte[] pem = Base64.getMimeDecoder().decode(caBundle);
             boolean blank = new String(pem, StandardCharsets.ISO_8859_1).isBlank();

@@ -42,7 +42,7 @@ public record WebhookUsers(Map<String, User> users) {
     }
 
     /** Returns the credentials of the most specific matching pattern. */
-    User of(String host, int port) {
+    User userFor(String host, int port) {
         List<String> names = new ArrayList<>(candidateNames(host + ":" + port));
         if (port == HTTPS_PORT) {
             names.addAll(candidateNames(host));

@@ -87,8 +87,8 @@ class AdmissionConfigurationTest {
         AdmissionSettings settings = AdmissionConfiguration.parse(UPSTREAM_EXAMPLES, FILES);
         PluginSettings plugins = settings.plugins();
         PodSecuritySettings security = plugins.podSecurity();
-        assertThat(security.usual().enforce()).hasToString("baseline:latest");
-        assertThat(security.usual().warn()).hasToString("restricted:latest");
+        assertThat(security.usual().enforceLevel()).hasToString("baseline:latest");
+        assertThat(security.usual().warnLevel()).hasToString("restricted:latest");
         assertThat(security.exemption("kube-system", "bob")).isEqualTo("namespace");
         assertThat(security.exemption("shop", "ada")).isEqualTo("user");
         assertThat(plugins.nodeSelectors().usual()).isEqualTo(Map.of("zone", "a"));

@@ -53,24 +53,24 @@ class AuditPolicyTest {
     })
     void theFirstRuleThatMatchesDecides(String user, String method, String target, String level) {
         assertThat(AuditPolicy.parse(POLICY)
-                        .of(Caller.of(user, "system:authenticated"), info(method, target))
+                        .evaluate(Caller.of(user, "system:authenticated"), requestInfo(method, target))
                         .level())
                 .hasToString(level);
     }
 
     @Test
     void mergesRuleAndPolicyOmitSettings() {
-        RequestAuditConfig config =
-                AuditPolicy.parse(POLICY).of(Caller.of("jane"), info("GET", "/api/v1/namespaces/a/pods/p"));
+        RequestAuditConfig config = AuditPolicy.parse(POLICY)
+                .evaluate(Caller.of("jane"), requestInfo("GET", "/api/v1/namespaces/a/pods/p"));
 
         assertThat(config.omitStages()).containsExactlyInAnyOrder(AuditStage.RECEIVED, AuditStage.STARTED);
         assertThat(config.omitManagedFields()).isTrue();
     }
 
     @Test
-    void readsCommonFileVariants() {
+    void acceptsAByteOrderMarkAndCrlf() {
         assertThat(AuditPolicy.parse("\uFEFF" + POLICY.replace("\n", "\r\n"))
-                        .of(Caller.of("jane"), info("GET", "/api/v1/namespaces/a/pods/p"))
+                        .evaluate(Caller.of("jane"), requestInfo("GET", "/api/v1/namespaces/a/pods/p"))
                         .level())
                 .isEqualTo(AuditLevel.REQUEST);
     }
@@ -121,7 +121,7 @@ class AuditPolicyTest {
         assertThatThrownBy(() -> AuditPolicy.parse(POLICY_HEADER)).hasMessageContaining("rules: Required value");
     }
 
-    private static RequestInfo info(String method, String target) {
+    private static RequestInfo requestInfo(String method, String target) {
         String[] parts = target.split("\\?", 2);
         return RequestInfo.of(method, parts[0], Query.parse(parts.length > 1 ? parts[1] : ""));
     }

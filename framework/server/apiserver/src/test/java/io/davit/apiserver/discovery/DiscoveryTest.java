@@ -33,12 +33,12 @@ class DiscoveryTest {
 
     @Test
     void describesAGroup() {
-        assertThat(Json.text(Objects.requireNonNull(discovery.group("autoscaling"))))
+        assertThat(Json.text(Objects.requireNonNull(discovery.groupDocument("autoscaling"))))
                 .isEqualTo("{\"kind\":\"APIGroup\",\"apiVersion\":\"v1\",\"name\":\"autoscaling\",\"versions\":["
                         + "{\"groupVersion\":\"autoscaling/v2\",\"version\":\"v2\"},"
                         + "{\"groupVersion\":\"autoscaling/v1\",\"version\":\"v1\"}],"
                         + "\"preferredVersion\":{\"groupVersion\":\"autoscaling/v2\",\"version\":\"v2\"}}");
-        assertThat(discovery.group("no.such.group")).isNull();
+        assertThat(discovery.groupDocument("no.such.group")).isNull();
     }
 
     @Test
@@ -70,13 +70,13 @@ class DiscoveryTest {
     }
 
     @Test
-    void omitsTheVersionOfTheCoreResourceList() {
+    void omitsApiVersionFromTheCoreResourceList() {
         assertThat(resources(new GroupVersion("", "v1")).has("apiVersion")).isFalse();
     }
 
     @Test
     void ordersCustomVersionsByPriority() {
-        ObjectNode group = Objects.requireNonNull(discovery.group("z.example.com"));
+        ObjectNode group = Objects.requireNonNull(discovery.groupDocument("z.example.com"));
 
         assertThat(group.path("versions").findValuesAsString("version"))
                 .containsExactly(
@@ -111,7 +111,7 @@ class DiscoveryTest {
 
     @Test
     void servesAggregatedDiscovery() {
-        ObjectNode groups = discovery.aggregatedGroups();
+        ObjectNode groups = discovery.aggregatedGroupsDocument();
         JsonNode apps = groups.path("items").get(1);
 
         assertThat(Json.text(groups))
@@ -127,18 +127,21 @@ class DiscoveryTest {
                         + "\"verbs\":[\"get\",\"patch\",\"update\"]},{\"subresource\":\"status\",\"responseKind\":{"
                         + "\"group\":\"\",\"version\":\"\",\"kind\":\"Deployment\"},\"verbs\":[\"get\",\"patch\","
                         + "\"update\"]}]}");
-        assertThat(discovery.aggregatedCore().path("items")).hasSize(1);
+        assertThat(discovery.aggregatedCoreDocument().path("items")).hasSize(1);
     }
 
     @Test
     void servesTheDiscoveryPaths() {
-        assertThat(text("GET", "/version")).contains("\"gitVersion\": \"v1.36.3\"");
-        assertThat(text("GET", "/api/")).contains("\"versions\":[\"v1\"]").contains("\"serverAddress\":\"here:1\"");
-        assertThat(text("GET", "/api/v1/")).contains("\"name\":\"pods\"");
-        assertThat(text("POST", "/apis")).contains("APIGroupList");
-        assertThat(text("GET", "/apis/apps/")).contains("\"name\":\"apps\"");
-        assertThat(text("GET", "/apis/apps/v1")).contains("deployments");
-        assertThat(text("GET", "/")).startsWith("{\n  \"paths\": [\n    \"/api\",\n    \"/api/v1\",\n    \"/apis\",\n");
+        assertThat(responseBody("GET", "/version")).contains("\"gitVersion\": \"v1.36.3\"");
+        assertThat(responseBody("GET", "/api/"))
+                .contains("\"versions\":[\"v1\"]")
+                .contains("\"serverAddress\":\"here:1\"");
+        assertThat(responseBody("GET", "/api/v1/")).contains("\"name\":\"pods\"");
+        assertThat(responseBody("POST", "/apis")).contains("APIGroupList");
+        assertThat(responseBody("GET", "/apis/apps/")).contains("\"name\":\"apps\"");
+        assertThat(responseBody("GET", "/apis/apps/v1")).contains("deployments");
+        assertThat(responseBody("GET", "/"))
+                .startsWith("{\n  \"paths\": [\n    \"/api\",\n    \"/api/v1\",\n    \"/apis\",\n");
     }
 
     @Test
@@ -162,7 +165,7 @@ class DiscoveryTest {
     }
 
     @Test
-    void rejectsOtherMethodsAndMediaTypes() {
+    void rejectsUnsupportedMethodsAndMediaTypes() {
         for (String path : List.of("/api", "/version", "/apis/apps/v1", "/api/v1")) {
             assertThatThrownBy(() -> request("POST", path, "", ""))
                     .as(path)
@@ -179,8 +182,8 @@ class DiscoveryTest {
     }
 
     @Test
-    void servesGroupsForAnyMethod() {
-        assertThat(text("PUT", "/apis/apps")).contains("\"name\":\"apps\"");
+    void servesAnApiGroupForAnyHttpMethod() {
+        assertThat(responseBody("PUT", "/apis/apps")).contains("\"name\":\"apps\"");
         assertThatThrownBy(() -> request("GET", "/apis/apps", "application/xml", ""))
                 .hasMessageStartingWith("only the following media types are accepted: application/json,");
     }
@@ -213,12 +216,12 @@ class DiscoveryTest {
         return handler.handle(method, path, new Negotiation(accept, "", Query.EMPTY), "here:1", tag);
     }
 
-    private String text(String method, String path) {
+    private String responseBody(String method, String path) {
         return new String(Objects.requireNonNull(request(method, path, "", "")).body(), StandardCharsets.UTF_8);
     }
 
     private ObjectNode resources(GroupVersion version) {
-        return Objects.requireNonNull(discovery.resources(version));
+        return Objects.requireNonNull(discovery.resourceListDocument(version));
     }
 
     private String hash(GroupVersion version, String name) {
@@ -233,18 +236,18 @@ class DiscoveryTest {
     private static List<ResourceDefinition> definitions() {
         List<ResourceDefinition> all = new ArrayList<>(BuiltInKinds.load().resources());
         for (String version : "foo10 v1alpha1 v2 v10 v1beta2 foo1 v11alpha2 v3beta1 v12 v11beta2".split(" ")) {
-            all.add(custom("z.example.com", version));
+            all.add(customResource("z.example.com", version));
         }
-        all.add(custom("a.example.com", "v1"));
+        all.add(customResource("a.example.com", "v1"));
         return all;
     }
 
-    private static ResourceDefinition custom(String group, String version) {
+    private static ResourceDefinition customResource(String group, String version) {
         GroupVersionKind kind = new GroupVersionKind(group, version, "Thing");
         Set<String> verbs = Set.of("get", "patch", "update");
         return ResourceDefinition.builder(kind, "things")
                 .namespaced(true)
-                .custom(true)
+                .customResource(true)
                 .verbs(ALL_VERBS)
                 .subresource(new Subresource("scale", new GroupVersionKind("autoscaling", "v1", "Scale"), true, verbs))
                 .subresource(new Subresource("status", kind, false, verbs))

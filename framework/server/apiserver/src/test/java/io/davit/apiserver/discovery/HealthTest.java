@@ -18,15 +18,16 @@ class HealthTest {
             new Health(List.of(HealthCheck.of("ping", () -> ""), HealthCheck.of("etcd", () -> "no disk")));
 
     @Test
-    void respondsOk() {
-        assertThat(text(healthy, "/livez", "")).isEqualTo("ok");
-        assertThat(text(healthy, "/readyz/shutdown", "verbose")).isEqualTo("ok");
+    void respondsOkWhenChecksPass() {
+        assertThat(responseBody(healthy, "/livez", "")).isEqualTo("ok");
+        assertThat(responseBody(healthy, "/readyz/shutdown", "verbose")).isEqualTo("ok");
     }
 
     @Test
     void listsEveryCheckWhenVerbose() {
-        assertThat(text(healthy, "/livez", "verbose=false")).isEqualTo("[+]ping ok\n[+]etcd ok\nlivez check passed\n");
-        assertThat(text(healthy, "/readyz", "verbose&exclude=etcd&exclude=nope"))
+        assertThat(responseBody(healthy, "/livez", "verbose=false"))
+                .isEqualTo("[+]ping ok\n[+]etcd ok\nlivez check passed\n");
+        assertThat(responseBody(healthy, "/readyz", "verbose&exclude=etcd&exclude=nope"))
                 .isEqualTo(
                         "[+]ping ok\n[+]etcd excluded: ok\n[+]shutdown ok\n"
                                 + "warn: some health checks cannot be excluded: no matches for \"nope\"\nreadyz check passed\n");
@@ -37,10 +38,10 @@ class HealthTest {
         assertThat(Objects.requireNonNull(unhealthy.answer("/healthz", Query.EMPTY))
                         .code())
                 .isEqualTo(500);
-        assertThat(text(unhealthy, "/healthz", ""))
+        assertThat(responseBody(unhealthy, "/healthz", ""))
                 .isEqualTo("[+]ping ok\n[-]etcd failed: reason withheld\nhealthz check failed\n");
-        assertThat(text(unhealthy, "/healthz/etcd", "")).isEqualTo("internal server error: no disk\n");
-        assertThat(text(unhealthy, "/healthz", "exclude=etcd")).isEqualTo("ok");
+        assertThat(responseBody(unhealthy, "/healthz/etcd", "")).isEqualTo("internal server error: no disk\n");
+        assertThat(responseBody(unhealthy, "/healthz", "exclude=etcd")).isEqualTo("ok");
     }
 
     @Test
@@ -50,7 +51,7 @@ class HealthTest {
         assertThat(healthy.answer("/healthzz", Query.EMPTY)).isNull();
     }
 
-    private static String text(Health health, String path, String query) {
+    private static String responseBody(Health health, String path, String query) {
         return new String(
                 Objects.requireNonNull(health.answer(path, Query.parse(query))).body(), StandardCharsets.UTF_8);
     }

@@ -12,19 +12,19 @@ import org.junit.jupiter.api.io.TempDir;
 class DataDirectoryTest {
 
     @TempDir
-    Path temp;
+    Path tempDir;
 
     @Test
     void createsAMissingDirectory() {
-        try (DataDirectory directory = DataDirectory.open(temp.resolve("a/b"), "--data")) {
-            assertThat(directory.store()).isEqualTo(temp.resolve("a/b/store"));
+        try (DataDirectory directory = DataDirectory.open(tempDir.resolve("a/b"), "--data")) {
+            assertThat(directory.store()).isEqualTo(tempDir.resolve("a/b/store"));
         }
-        assertThat(temp.resolve("a/b")).isDirectory();
+        assertThat(tempDir.resolve("a/b")).isDirectory();
     }
 
     @Test
     void isLockedUntilClosed() {
-        Path path = temp.resolve("data");
+        Path path = tempDir.resolve("data");
         DataDirectory first = DataDirectory.open(path, "--data");
 
         assertThatThrownBy(() -> DataDirectory.open(path, "--data"))
@@ -37,7 +37,7 @@ class DataDirectoryTest {
 
     @Test
     void rejectsARegularFile() throws IOException {
-        Path file = Files.writeString(temp.resolve("file"), "text");
+        Path file = Files.writeString(tempDir.resolve("file"), "text");
 
         assertThatThrownBy(() -> DataDirectory.open(file, "--data"))
                 .isInstanceOf(UnusableFileException.class)
@@ -46,20 +46,20 @@ class DataDirectoryTest {
 
     @Test
     void acceptsADirectoryWithOnlyTheSavedBackupKeyAndBackups() throws IOException {
-        Files.writeString(temp.resolve("backup.key"), "key");
-        DataDirectory.open(temp, "--data").close();
-        Files.createDirectory(temp.resolve("backups"));
-        DataDirectory.open(temp, "--data").close();
-        assertThat(temp.resolve("backup.key")).hasContent("key");
+        Files.writeString(tempDir.resolve("backup.key"), "key");
+        DataDirectory.open(tempDir, "--data").close();
+        Files.createDirectory(tempDir.resolve("backups"));
+        DataDirectory.open(tempDir, "--data").close();
+        assertThat(tempDir.resolve("backup.key")).hasContent("key");
     }
 
     @Test
     void rejectsAForeignDirectory() throws IOException {
-        Files.writeString(temp.resolve("thesis.txt"), "Chapter 1");
+        Files.writeString(tempDir.resolve("thesis.txt"), "Chapter 1");
 
-        assertThatThrownBy(() -> DataDirectory.open(temp, "--data"))
+        assertThatThrownBy(() -> DataDirectory.open(tempDir, "--data"))
                 .isInstanceOf(UnusableFileException.class)
                 .hasMessageContaining("is not a Davit data directory and not empty (it has thesis.txt)");
-        assertThat(temp).isDirectoryNotContaining("glob:**lock");
+        assertThat(tempDir).isDirectoryNotContaining("glob:**lock");
     }
 }

@@ -19,7 +19,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class TokenFileTest {
 
     @TempDir
-    Path temp;
+    Path tempDir;
 
     @Test
     void readsUsersWithAndWithoutGroups() throws IOException {
@@ -62,7 +62,7 @@ class TokenFileTest {
     void aBadLineIsReportedWithoutItsToken(String line, String problem) {
         assertThatThrownBy(() -> read("good,user,uid\n" + line + "\n"))
                 .isInstanceOf(UnusableFileException.class)
-                .hasMessageStartingWith("line 2 of the token file " + temp)
+                .hasMessageStartingWith("line 2 of the token file " + tempDir)
                 .hasMessageContaining(problem)
                 .hasMessageNotContaining("secret");
     }
@@ -73,7 +73,7 @@ class TokenFileTest {
         String mark = encoding.equals("UTF-16") ? "" : "\uFEFF";
         String text = mark + "first; ann ;1; \"devs, ops\"\r\n;;;\r\nsecond,Zoë,2\r\n";
         List<StaticToken> tokens =
-                TokenFile.read(Files.write(temp.resolve("tokens.csv"), text.getBytes(Charset.forName(encoding))));
+                TokenFile.read(Files.write(tempDir.resolve("tokens.csv"), text.getBytes(Charset.forName(encoding))));
 
         assertThat(tokens).extracting(StaticToken::token).containsExactly("first", "second");
         assertThat(tokens).extracting(token -> token.caller().name()).containsExactly("ann", "Zoë");
@@ -89,7 +89,7 @@ class TokenFileTest {
 
     @Test
     void reportsAnUnsupportedEncodingWithAHint() throws IOException {
-        Path file = Files.write(temp.resolve("tokens.csv"), "t,Zoë,1\n".getBytes(StandardCharsets.ISO_8859_1));
+        Path file = Files.write(tempDir.resolve("tokens.csv"), "t,Zoë,1\n".getBytes(StandardCharsets.ISO_8859_1));
         assertThatThrownBy(() -> TokenFile.read(file))
                 .hasMessage("the token file " + file + " is not in UTF-8: save it again with this encoding");
     }
@@ -103,12 +103,12 @@ class TokenFileTest {
 
     @Test
     void aMissingFileIsReported() {
-        assertThatThrownBy(() -> TokenFile.read(temp.resolve("none.csv")))
+        assertThatThrownBy(() -> TokenFile.read(tempDir.resolve("none.csv")))
                 .isInstanceOf(UnusableFileException.class)
-                .hasMessage("the token file " + temp.resolve("none.csv") + " does not exist");
+                .hasMessage("the token file " + tempDir.resolve("none.csv") + " does not exist");
     }
 
     private List<StaticToken> read(String text) throws IOException {
-        return TokenFile.read(Files.writeString(temp.resolve("tokens.csv"), text));
+        return TokenFile.read(Files.writeString(tempDir.resolve("tokens.csv"), text));
     }
 }

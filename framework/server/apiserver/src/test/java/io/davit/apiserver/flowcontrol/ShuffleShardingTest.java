@@ -13,10 +13,10 @@ class ShuffleShardingTest {
     void dealsDistinctQueuesDeterministically() {
         Set<Integer> seen = new HashSet<>();
         for (int i = 0; i < 1000; i++) {
-            int[] hand = ShuffleSharding.of("schema", "user-" + i, 16, 4);
+            int[] hand = ShuffleSharding.dealHand("schema", "user-" + i, 16, 4);
             assertThat(Arrays.stream(hand).distinct().filter(each -> each >= 0 && each < 16))
                     .hasSize(4);
-            assertThat(ShuffleSharding.of("schema", "user-" + i, 16, 4)).containsExactly(hand);
+            assertThat(ShuffleSharding.dealHand("schema", "user-" + i, 16, 4)).containsExactly(hand);
             Arrays.stream(hand).forEach(seen::add);
         }
         assertThat(seen).hasSize(16);
@@ -24,6 +24,6 @@ class ShuffleShardingTest {
 
     @Test
     void dealsAllQueuesWhenTheHandCoversThem() {
-        assertThat(ShuffleSharding.of("schema", "user", 3, 3)).containsExactlyInAnyOrder(0, 1, 2);
+        assertThat(ShuffleSharding.dealHand("schema", "user", 3, 3)).containsExactlyInAnyOrder(0, 1, 2);
     }
 }

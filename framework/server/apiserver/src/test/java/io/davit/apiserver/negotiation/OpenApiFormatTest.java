@@ -24,12 +24,12 @@ class OpenApiFormatTest {
 
     @ParameterizedTest
     @CsvSource({"application/yaml", "text/html", "application/com.github.proto-openapi.spec.v2.v1.0+protobuf"})
-    void rejectsOtherFormats(String accept) {
+    void rejectsUnsupportedFormats(String accept) {
         assertThat(OpenApiFormat.of(accept, "v3")).isNull();
     }
 
     @Test
-    void respondsWithTheNewSpellingOfTheMediaType() {
+    void usesTheNonDeprecatedProtobufMediaType() {
         assertThat(OpenApiFormat.PROTOBUF.contentType("v2"))
                 .isEqualTo("application/com.github.proto-openapi.spec.v2.v1.0+protobuf");
     }

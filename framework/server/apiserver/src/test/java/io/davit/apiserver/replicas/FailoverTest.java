@@ -59,7 +59,7 @@ class FailoverTest {
         try (Balancer balancer = new Balancer(SERVERS, servers::url);
                 RecordedHistory history = new RecordedHistory(store, "/registry/configmaps/default/");
                 ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
-            Traffic traffic = new Traffic(balancer.url(), servers.client(), history, problems::add);
+            TrafficGenerator traffic = new TrafficGenerator(balancer.url(), servers.client(), history, problems::add);
             List<Future<?>> watchers = new ArrayList<>();
             for (int i = 0; i < WATCHERS; i++) {
                 watchers.add(threads.submit(traffic::watch));
@@ -83,9 +83,9 @@ class FailoverTest {
             }
             System.out.printf(
                     "failover: %d changes, %d acknowledged, %d watches begun%n",
-                    history.size(), traffic.acknowledged(), traffic.watches());
+                    history.size(), traffic.acknowledgedWrites(), traffic.watches());
             assertThat(problems).isEmpty();
-            assertThat(traffic.acknowledged()).isGreaterThan(WRITERS);
+            assertThat(traffic.acknowledgedWrites()).isGreaterThan(WRITERS);
         }
     }
 

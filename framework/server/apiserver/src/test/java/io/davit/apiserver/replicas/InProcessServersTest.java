@@ -73,7 +73,7 @@ class InProcessServersTest {
                     servers.request(i % SERVERS, "GET", CONFIG_MAPS + "?fieldSelector=metadata.name=" + name, "");
             assertThat(listed.path("items").path(0).path("data").path("text").asString())
                     .isEqualTo("two");
-            assertThat(version(listed)).isGreaterThanOrEqualTo(version(changed));
+            assertThat(resourceVersion(listed)).isGreaterThanOrEqualTo(resourceVersion(changed));
 
             servers.request((i + 1) % SERVERS, "DELETE", CONFIG_MAPS + "/" + name, "");
             assertThat(servers.send(
@@ -90,7 +90,7 @@ class InProcessServersTest {
     @Test
     void writesToANamespaceJustCreatedOnAnotherServer() throws Exception {
         for (int i = 0; i < 10; i++) {
-            servers.request(i % SERVERS, "POST", "/api/v1/namespaces", named("new-" + i));
+            servers.request(i % SERVERS, "POST", "/api/v1/namespaces", objectNamed("new-" + i));
             servers.request(
                     (i + 1) % SERVERS, "POST", NAMESPACES + "new-" + i + "/configmaps", configMap("first", "one"));
         }
@@ -176,7 +176,7 @@ class InProcessServersTest {
 
     @Test
     void enforcesAQuotaAcrossServers() throws Exception {
-        servers.request(0, "POST", "/api/v1/namespaces", named("limited"));
+        servers.request(0, "POST", "/api/v1/namespaces", objectNamed("limited"));
         String quotas = NAMESPACES + "limited/resourcequotas";
         ObjectNode quota = servers.request(
                 0, "POST", quotas, "{\"metadata\":{\"name\":\"few\"},\"spec\":{\"hard\":{\"count/secrets\":\"10\"}}}");
@@ -189,7 +189,7 @@ class InProcessServersTest {
                                 i % SERVERS,
                                 "POST",
                                 NAMESPACES + "limited/secrets",
-                                named("s-" + i),
+                                objectNamed("s-" + i),
                                 InProcessServers.ADMIN_TOKEN)
                         .statusCode());
 
@@ -260,11 +260,11 @@ class InProcessServersTest {
         return false;
     }
 
-    private static long version(JsonNode object) {
+    private static long resourceVersion(JsonNode object) {
         return Long.parseLong(object.path("metadata").path("resourceVersion").asString());
     }
 
-    private static String named(String name) {
+    private static String objectNamed(String name) {
         return "{\"metadata\":{\"name\":\"" + name + "\"}}";
     }
 

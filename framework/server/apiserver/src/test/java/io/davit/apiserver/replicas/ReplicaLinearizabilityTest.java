@@ -75,17 +75,17 @@ class ReplicaLinearizabilityTest {
     }
 
     private interface Scenario {
-        void run(ForkedServers servers, EtcdStore store, Clients clients) throws InterruptedException;
+        void run(ForkedServers servers, EtcdStore store, RecordingClients clients) throws InterruptedException;
     }
 
-    private void verify(List<LocalEtcd> members, Scenario day) throws Exception {
+    private void verify(List<LocalEtcd> members, Scenario scenario) throws Exception {
         URI[] urls = members.stream().map(LocalEtcd::url).toArray(URI[]::new);
         Queue<String> problems = new ConcurrentLinkedQueue<>();
         try (EtcdStore store = EtcdStore.open(EtcdOptions.at(urls));
                 ForkedServers servers = new ForkedServers(SERVERS, tempDir, urls);
                 RecordedHistory history = new RecordedHistory(store, "/registry/configmaps/default/");
                 ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
-            Clients clients = new Clients(servers);
+            RecordingClients clients = new RecordingClients(servers);
             PagingClient pagingClient = new PagingClient(servers, history, problems::add);
             List<Future<?>> running = new ArrayList<>();
             for (int i = 0; i < CLIENTS; i++) {
@@ -101,7 +101,7 @@ class ReplicaLinearizabilityTest {
             }));
 
             clients.awaitWrites(INITIAL_WRITES);
-            day.run(servers, store, clients);
+            scenario.run(servers, store, clients);
 
             clients.stop();
             pagingClient.stop();
@@ -117,7 +117,8 @@ class ReplicaLinearizabilityTest {
     }
 
     /** One server is frozen until its Lease is over; the others have a bad time meanwhile. */
-    private static void injectFaults(ForkedServers servers, List<LocalEtcd> members, EtcdStore store, Clients clients)
+    private static void injectFaults(
+            ForkedServers servers, List<LocalEtcd> members, EtcdStore store, RecordingClients clients)
             throws InterruptedException {
         long thaw = System.nanoTime() + FREEZE_DURATION.toNanos();
         servers.freeze(2);

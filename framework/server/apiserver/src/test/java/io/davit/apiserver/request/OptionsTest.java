@@ -32,7 +32,7 @@ class OptionsTest {
         assertThat(options.watch()).isTrue();
         assertThat(options.allowWatchBookmarks()).isTrue();
         assertThat(options.sendInitialEvents()).isFalse();
-        assertThat(options.notOlderThan()).isTrue();
+        assertThat(options.isNotOlderThanMatch()).isTrue();
         assertThat(options.watchRevision("", "pods")).isEqualTo(7);
         assertThat(ListOptions.parse(Query.parse("watch=false"), true).watch()).isTrue();
     }

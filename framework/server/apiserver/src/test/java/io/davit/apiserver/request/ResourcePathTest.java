@@ -31,7 +31,7 @@ class ResourcePathTest {
     }
 
     @Test
-    void readsAnEmptyNamespaceAsGiven() {
+    void preservesAnEmptyNamespaceSegment() {
         assertThat(parse("/api/v1/namespaces//configmaps"))
                 .isEqualTo(new ResourcePath(CORE, false, "", "configmaps", null, null, null));
     }

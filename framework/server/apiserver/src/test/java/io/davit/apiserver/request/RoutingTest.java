@@ -64,7 +64,7 @@ class RoutingTest {
         "GET, /api/v1/watch/namespaces/n/pods/a/status, 404",
         "GET, /api/v1/watch/namespaces/n, 200",
     })
-    void servesBuiltInResourcesFromATableOfPaths(String method, String path, int code) {
+    void routesBuiltInResourcesByMethodAndPath(String method, String path, int code) {
         ResourcePath read = Objects.requireNonNull(ResourcePath.parse(
                 path, (version, name) -> Set.of("status", "finalize").contains(name)));
         ResourceDefinition definition = Objects.requireNonNull(KINDS.resource(new GroupVersionResource(
@@ -118,7 +118,7 @@ class RoutingTest {
     private static ResourceDefinition things() {
         return ResourceDefinition.builder(THING, "things")
                 .namespaced(true)
-                .custom(true)
+                .customResource(true)
                 .verbs(Set.of("create", "delete", "deletecollection", "get", "list", "patch", "update", "watch"))
                 .subresource(new Subresource("status", THING, false, Set.of("get", "patch", "update")))
                 .build();

@@ -64,7 +64,7 @@ class ReviewsTest {
     }
 
     @Test
-    void includesTheReason() {
+    void accessReviewIncludesTheRbacReason() {
         assertThat(Json.text(reviews.evaluate(
                                 review(
                                         "SelfSubjectAccessReview",
@@ -77,7 +77,7 @@ class ReviewsTest {
     }
 
     @Test
-    void listsTheRules() {
+    void selfSubjectRulesReviewListsTheCallersRules() {
         assertThat(Json.text(reviews.evaluate(review("SelfSubjectRulesReview", "{\"namespace\":\"n\"}"), ALICE, "")
                         .path("status")))
                 .isEqualTo(

@@ -88,7 +88,7 @@ class EscalationTest {
 
     @ParameterizedTest(name = "{0}")
     @MethodSource("cases")
-    void preventsPrivilegeEscalation(String way, JsonNode attempt) throws Exception {
+    void preventsPrivilegeEscalation(String technique, JsonNode attempt) throws Exception {
         assertThat(attempt.path("source").asString()).as("who tells of it").startsWith("https://");
         if (attempt.has("after")) {
             assertThat(send(attempt).statusCode()).as("before").isEqualTo(200);
@@ -122,11 +122,11 @@ class EscalationTest {
                 attempt.path("headers"));
     }
 
-    private HttpResponse<String> send(String as, String method, String path, String body, JsonNode headers)
+    private HttpResponse<String> send(String user, String method, String path, String body, JsonNode headers)
             throws Exception {
         HttpRequest.Builder request = HttpRequest.newBuilder(URI.create(server.url() + path))
                 .method(method, body.isEmpty() ? BodyPublishers.noBody() : BodyPublishers.ofString(body))
-                .setHeader("Authorization", "Bearer " + tokens.get(as))
+                .setHeader("Authorization", "Bearer " + tokens.get(user))
                 .setHeader(
                         "Content-Type", method.equals("PATCH") ? "application/merge-patch+json" : "application/json");
         headers.properties()

@@ -101,7 +101,7 @@ class ImpersonationTest {
     }
 
     @Test
-    void constrainedImpersonationOfANodeTakesOnlyItsName() {
+    void constrainedNodeImpersonationRejectsExtraGroups() {
         allow("authentication.k8s.io", "*", "impersonate:arbitrary-node", "");
         allow("", "pods", "impersonate-on:arbitrary-node:list", "");
 
@@ -141,10 +141,12 @@ class ImpersonationTest {
         roles.binding(new Binding("", verb, role, List.of(new Subject.Person(user))));
     }
 
-    private Caller impersonate(Caller known, Map<String, String> sent) {
+    private Caller impersonate(Caller requester, Map<String, String> sent) {
         HttpHeaders headers = new HttpHeaders();
         sent.forEach(headers::add);
         return impersonation.resolveCaller(
-                known, new LocalRequest(HttpMethod.GET, headers, new byte[0], new EmbeddedChannel().eventLoop()), LIST);
+                requester,
+                new LocalRequest(HttpMethod.GET, headers, new byte[0], new EmbeddedChannel().eventLoop()),
+                LIST);
     }
 }

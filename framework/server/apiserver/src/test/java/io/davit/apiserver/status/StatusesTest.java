@@ -16,7 +16,8 @@ class StatusesTest {
 
     @Test
     void rendersAFailure() {
-        assertThat(Json.text(Statuses.of(ApiException.notFound(new GroupResource("apps", "deployments"), "web"))))
+        assertThat(Json.text(
+                        Statuses.fromException(ApiException.notFound(new GroupResource("apps", "deployments"), "web"))))
                 .isEqualTo("{\"kind\":\"Status\",\"apiVersion\":\"v1\",\"metadata\":{},\"status\":\"Failure\","
                         + "\"message\":\"deployments.apps \\\"web\\\" not found\",\"reason\":\"NotFound\","
                         + "\"details\":{\"name\":\"web\",\"group\":\"apps\",\"kind\":\"deployments\"},\"code\":404}");
@@ -27,15 +28,16 @@ class StatusesTest {
         ApiException rejection = ApiException.invalid(
                 "", "Pod", "p", List.of(new Cause("FieldValueRequired", "Required value", "spec.containers")));
 
-        assertThat(Json.text(Statuses.of(rejection)))
+        assertThat(Json.text(Statuses.fromException(rejection)))
                 .contains("\"details\":{\"name\":\"p\",\"kind\":\"Pod\",\"causes\":[{\"reason\":\"FieldValueRequired\","
                         + "\"message\":\"Required value\",\"field\":\"spec.containers\"}]},\"code\":422");
     }
 
     @Test
     void distinguishesAbsentFromEmptyDetails() {
-        assertThat(Statuses.of(ApiException.badRequest("no")).has("details")).isFalse();
-        assertThat(Json.text(Statuses.of(Statuses.pathNotFound()))).contains("\"details\":{}");
+        assertThat(Statuses.fromException(ApiException.badRequest("no")).has("details"))
+                .isFalse();
+        assertThat(Json.text(Statuses.fromException(Statuses.pathNotFound()))).contains("\"details\":{}");
     }
 
     @Test
@@ -46,7 +48,7 @@ class StatusesTest {
     }
 
     @Test
-    void mapsOtherExceptionsToInternalError() {
+    void mapsUnexpectedExceptionsToInternalError() {
         ApiException rejection = Statuses.toApiException(new IllegalStateException("disk full"));
 
         assertThat(rejection.code()).isEqualTo(500);

@@ -122,7 +122,7 @@ class TransformerTest {
     }
 
     @Test
-    void rejectsOtherValuesOfIncludeObject() {
+    void rejectsAnInvalidIncludeObjectParameter() {
         assertThatThrownBy(() -> transformer(new Transform.Table("v1"), "includeObject=All"))
                 .hasMessage("Unable to convert to Table as requested: includeObject: Invalid value: \"All\": must be"
                         + " 'Metadata', 'Object', 'None', or empty");
@@ -142,7 +142,7 @@ class TransformerTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"yesterday", "2026-01-01", "%2B999999999-01-01T00:00:00Z"})
-    void rejectsOtherValuesOfRelativeTo(String value) {
+    void rejectsAnInvalidRelativeToParameter(String value) {
         assertThatThrownBy(() -> transformer(new Transform.Table("v1"), "relativeTo=" + value))
                 .isInstanceOf(ApiException.class)
                 .hasMessageContaining("relativeTo: Invalid value")

@@ -51,7 +51,7 @@ class ServiceResolverTest {
     void rejectsSimulatedPodsWithAHint() {
         createEndpoints(SIMULATED_POD);
 
-        assertThatThrownBy(() -> resolver.of(HOOK))
+        assertThatThrownBy(() -> resolver.resolveService(HOOK))
                 .hasMessageContaining("pod \"hook-0\" of service \"hook\" is simulated")
                 .hasMessageContaining("--runtime containerd");
     }
@@ -62,26 +62,26 @@ class ServiceResolverTest {
                 SIMULATED_POD + ", {'addresses': ['198.18.0.3']}, {'addresses': ['192.0.2.1'], 'nodeName': 'node1'}");
 
         for (int i = 0; i < 20; i++) {
-            assertThat(resolver.of(HOOK).getHostString()).isEqualTo("192.0.2.1");
+            assertThat(resolver.resolveService(HOOK).getHostString()).isEqualTo("192.0.2.1");
         }
     }
 
     @Test
     void usesTheClusterIpOnlyWithRealNodes() {
-        assertThatThrownBy(() -> resolver.of(HOOK))
+        assertThatThrownBy(() -> resolver.resolveService(HOOK))
                 .hasMessageStartingWith("no endpoints available for service \"hook\"")
                 .hasMessageContaining("simulated");
 
         createNode("real", "containerd://2.1.0", "10.244.0.0/24");
 
-        assertThat(resolver.of(HOOK).getHostString()).isEqualTo("10.0.0.7");
+        assertThat(resolver.resolveService(HOOK).getHostString()).isEqualTo("10.0.0.7");
     }
 
     @Test
     void rejectsSimulatedAddressesInUrlsAndExternalNames() {
         create("v1", "Service", "default", "alias", "'spec': {'type': 'ExternalName', 'externalName': '198.18.0.2'}");
 
-        assertThatThrownBy(() -> resolver.of(new WebhookEndpoint.Service("default", "alias", 443, "")))
+        assertThatThrownBy(() -> resolver.resolveService(new WebhookEndpoint.Service("default", "alias", 443, "")))
                 .hasMessageContaining("198.18.0.2 is an address of the simulated node \"node1\"");
         assertThatThrownBy(() -> resolver.resolveHost("198.18.0.2", 443)).hasMessageContaining("simulated");
         assertThat(resolver.resolveHost("198.18.1.2", 443).getHostString()).isEqualTo("198.18.1.2");

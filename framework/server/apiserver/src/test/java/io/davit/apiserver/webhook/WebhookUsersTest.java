@@ -23,8 +23,8 @@ class WebhookUsersTest {
         "hooks.example.com, 443,  all others",
     })
     void theMostSpecificNameWins(String host, int port, String user) {
-        assertThat(USERS.of(host, port).authorization()).isEqualTo(user);
-        assertThat(WebhookUsers.NONE.of(host, port).authorization()).isEmpty();
+        assertThat(USERS.userFor(host, port).authorization()).isEqualTo(user);
+        assertThat(WebhookUsers.NONE.userFor(host, port).authorization()).isEmpty();
     }
 
     private static WebhookUsers.User user(String shown) {

@@ -15,63 +15,67 @@ final class AdmissionColumns {
 
     private AdmissionColumns() {}
 
-    static TablePrinter webhooks() {
+    static TablePrinter forWebhooks() {
         return TablePrinterBuilder.withNameColumn()
-                .integer(
+                .integerColumn(
                         "Webhooks",
                         "The number of webhooks.",
                         w -> w.path("webhooks").size())
-                .age()
+                .ageColumn()
                 .build();
     }
 
-    static TablePrinter mutatingPolicies() {
-        return policies("Mutations", "The number of mutations.", "mutations");
+    static TablePrinter forMutatingPolicies() {
+        return forPolicies("Mutations", "The number of mutations.", "mutations");
     }
 
-    static TablePrinter validatingPolicies() {
-        return policies(
+    static TablePrinter forValidatingPolicies() {
+        return forPolicies(
                 "Validations",
                 "Validations indicates the number of validation rules defined in this configuration",
                 "validations");
     }
 
-    private static TablePrinter policies(String heading, String description, String field) {
+    private static TablePrinter forPolicies(String heading, String description, String field) {
         return TablePrinterBuilder.withNameColumn()
-                .integer(heading, description, p -> Cells.at(p, "spec", field).size())
-                .text(
+                .integerColumn(
+                        heading, description, p -> Cells.at(p, "spec", field).size())
+                .textColumn(
                         "ParamKind",
                         "ParamKind specifies the kind of resources used to parameterize this policy",
-                        AdmissionColumns::paramKind)
-                .age()
+                        AdmissionColumns::formatParamKind)
+                .ageColumn()
                 .build();
     }
 
-    private static String paramKind(ObjectNode policy) {
+    private static String formatParamKind(ObjectNode policy) {
         JsonNode kind = Cells.at(policy, "spec", "paramKind");
         return kind.isObject() ? Cells.text(kind, "apiVersion") + "/" + Cells.text(kind, "kind") : Cells.UNSET;
     }
 
-    static TablePrinter policyBindings() {
+    static TablePrinter forPolicyBindings() {
         return TablePrinterBuilder.withNameColumn()
-                .text("PolicyName", "The name of the bound policy.", b -> Cells.text(b, "spec", "policyName"))
-                .text("ParamRef", "The parameter resource that is passed to the policy.", AdmissionColumns::paramRef)
-                .age()
+                .textColumn("PolicyName", "The name of the bound policy.", b -> Cells.text(b, "spec", "policyName"))
+                .textColumn(
+                        "ParamRef",
+                        "The parameter resource that is passed to the policy.",
+                        AdmissionColumns::formatParamRef)
+                .ageColumn()
                 .build();
     }
 
-    private static String paramRef(ObjectNode binding) {
+    private static String formatParamRef(ObjectNode binding) {
         JsonNode ref = Cells.at(binding, "spec", "paramRef");
         String name = Cells.text(ref, "name");
         if (name.isEmpty()) {
-            return ref.path("selector").isObject() ? selector(ref.path("selector")) : Cells.UNSET;
+            return ref.path("selector").isObject() ? formatSelector(ref.path("selector")) : Cells.UNSET;
         }
         String namespace = Cells.text(ref, "namespace");
         return namespace.isEmpty() ? name : namespace + "/" + name;
     }
 
     /** Formats the selector as a Go value, so that the output matches kube-apiserver's. */
-    private static String selector(JsonNode selector) {
+    private static String formatSelector(JsonNode selector) {
         Map<String, String> labels = new TreeMap<>();
         selector.path("matchLabels")
                 .properties()
@@ -84,7 +88,7 @@ final class AdmissionColumns {
         selector.path("matchExpressions")
                 .forEach(e -> expressions.add("LabelSelectorRequirement{Key:" + Cells.text(e, "key") + ",Operator:"
                         + Cells.text(e, "operator") + ",Values:["
-                        + String.join(" ", Cells.strings(e.path("values"))) + "],},"));
+                        + String.join(" ", Cells.toStrings(e.path("values"))) + "],},"));
         return text.append(String.join("", expressions)).append("},}").toString();
     }
 }

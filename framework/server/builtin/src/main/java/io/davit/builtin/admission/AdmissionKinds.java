@@ -15,7 +15,7 @@ public final class AdmissionKinds {
                                 "MutatingAdmissionPolicy",
                                 "mutatingadmissionpolicies")
                         .categories("api-extensions")
-                        .columns(AdmissionColumns::mutatingPolicies)
+                        .columns(AdmissionColumns::forMutatingPolicies)
                         .requiresResourceVersion()
                         .storageVersionHashOf("admissionregistration.k8s.io/v1beta1")
                         .withStrategy(new MutatingPolicyStrategy()),
@@ -24,7 +24,7 @@ public final class AdmissionKinds {
                                 "MutatingAdmissionPolicyBinding",
                                 "mutatingadmissionpolicybindings")
                         .categories("api-extensions")
-                        .columns(AdmissionColumns::policyBindings)
+                        .columns(AdmissionColumns::forPolicyBindings)
                         .requiresResourceVersion()
                         .storageVersionHashOf("admissionregistration.k8s.io/v1beta1")
                         .withStrategy(new PolicyBindingStrategy(false)),
@@ -33,7 +33,7 @@ public final class AdmissionKinds {
                                 "MutatingWebhookConfiguration",
                                 "mutatingwebhookconfigurations")
                         .categories("api-extensions")
-                        .columns(AdmissionColumns::webhooks)
+                        .columns(AdmissionColumns::forWebhooks)
                         .requiresResourceVersion()
                         .metadataChecks(1, 1, 0)
                         .withStrategy(new WebhookConfigurationStrategy(true)),
@@ -43,7 +43,7 @@ public final class AdmissionKinds {
                                 "validatingadmissionpolicies")
                         .categories("api-extensions")
                         .subresource("status")
-                        .columns(AdmissionColumns::validatingPolicies)
+                        .columns(AdmissionColumns::forValidatingPolicies)
                         .requiresResourceVersion()
                         .withStrategy(new ValidatingPolicyStrategy()),
                 BuiltInKind.of(
@@ -51,7 +51,7 @@ public final class AdmissionKinds {
                                 "ValidatingAdmissionPolicyBinding",
                                 "validatingadmissionpolicybindings")
                         .categories("api-extensions")
-                        .columns(AdmissionColumns::policyBindings)
+                        .columns(AdmissionColumns::forPolicyBindings)
                         .requiresResourceVersion()
                         .withStrategy(new PolicyBindingStrategy(true)),
                 BuiltInKind.of(
@@ -59,7 +59,7 @@ public final class AdmissionKinds {
                                 "ValidatingWebhookConfiguration",
                                 "validatingwebhookconfigurations")
                         .categories("api-extensions")
-                        .columns(AdmissionColumns::webhooks)
+                        .columns(AdmissionColumns::forWebhooks)
                         .requiresResourceVersion()
                         .metadataChecks(1, 1, 0)
                         .withStrategy(new WebhookConfigurationStrategy(false)));

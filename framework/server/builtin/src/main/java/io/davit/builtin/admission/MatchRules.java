@@ -145,7 +145,7 @@ final class MatchRules {
             if (text.isEmpty()) {
                 fieldValidator.required(expression);
             } else {
-                check(expression, text, expressions.compileMatchCondition(text), fieldValidator);
+                reportCompileError(expression, text, expressions.compileMatchCondition(text), fieldValidator);
             }
             Field name = condition.get("name");
             if (fieldValidator.requireNonEmpty(name)) {
@@ -158,7 +158,8 @@ final class MatchRules {
     }
 
     /** Reports the compile error of an expression, if there is one. */
-    static void check(Field at, String badValue, PolicyExpression compiled, FieldValidator fieldValidator) {
+    static void reportCompileError(
+            Field at, String badValue, PolicyExpression compiled, FieldValidator fieldValidator) {
         if (compiled instanceof PolicyExpression.Invalid(String reason, boolean internal)) {
             if (internal) {
                 fieldValidator.errors().internal(at.path(), reason);

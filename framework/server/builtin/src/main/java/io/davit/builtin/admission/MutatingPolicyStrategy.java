@@ -18,7 +18,7 @@ final class MutatingPolicyStrategy extends PolicyStrategy {
         Field spec = Field.of(object).get("spec");
         FieldValidator fieldValidator = FieldValidator.into(errors);
         PolicyExpressions expressions =
-                PolicyExpressions.mutating(spec.get("paramKind").isPresent());
+                PolicyExpressions.forMutatingPolicy(spec.get("paramKind").isPresent());
         PolicyRules.check(spec, old.get("spec"), expressions, fieldValidator);
         if (spec.get("mutations").size() == 0) {
             fieldValidator.required(spec.get("mutations"), "mutations must contain at least one item");
@@ -60,7 +60,7 @@ final class MutatingPolicyStrategy extends PolicyStrategy {
         if (text.isEmpty()) {
             fieldValidator.required(expression);
         } else {
-            MatchRules.check(
+            MatchRules.reportCompileError(
                     expression,
                     text,
                     applies ? expressions.compileApplyConfiguration(text) : expressions.compileJsonPatch(text),

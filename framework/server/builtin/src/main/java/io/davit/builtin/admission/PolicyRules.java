@@ -67,7 +67,7 @@ final class PolicyRules {
         if (expression.text().isBlank()) {
             fieldValidator.required(expression, NO_EXPRESSION_MESSAGE);
         } else {
-            MatchRules.check(
+            MatchRules.reportCompileError(
                     expression,
                     expression.text(),
                     expressions.compileVariable(name.text(), expression.text()),

@@ -28,7 +28,7 @@ final class ValidatingPolicyStrategy extends PolicyStrategy {
     void validate(ObjectNode object, Field old, FieldErrors errors) {
         Field spec = Field.of(object).get("spec");
         FieldValidator fieldValidator = FieldValidator.into(errors);
-        PolicyExpressions expressions = PolicyExpressions.validating(
+        PolicyExpressions expressions = PolicyExpressions.forValidatingPolicy(
                 spec.get("paramKind").isPresent(), spec.get("variables").size() > 0);
         PolicyRules.check(spec, old.get("spec"), expressions, fieldValidator);
         Field validations = spec.get("validations");
@@ -76,13 +76,14 @@ final class ValidatingPolicyStrategy extends PolicyStrategy {
         if (expression.text().isBlank()) {
             fieldValidator.required(expression, PolicyRules.NO_EXPRESSION_MESSAGE);
         } else {
-            MatchRules.check(
+            MatchRules.reportCompileError(
                     expression, expression.text(), expressions.compileValidation(expression.text()), fieldValidator);
         }
         Field computed = validation.get("messageExpression");
         validateNotBlank(computed, fieldValidator);
         if (!computed.text().isBlank()) {
-            MatchRules.check(computed, computed.text(), expressions.compileMessage(computed.text()), fieldValidator);
+            MatchRules.reportCompileError(
+                    computed, computed.text(), expressions.compileMessage(computed.text()), fieldValidator);
         }
         Field message = validation.get("message");
         validateNotBlank(message, fieldValidator);
@@ -113,7 +114,8 @@ final class ValidatingPolicyStrategy extends PolicyStrategy {
         } else if (text.getBytes(StandardCharsets.UTF_8).length > MAX_VALUE_EXPRESSION_LENGTH) {
             fieldValidator.required(value, "must not exceed " + MAX_VALUE_EXPRESSION_LENGTH + " bytes in length");
         } else {
-            MatchRules.check(value, value.text(), expressions.compileAuditAnnotation(text), fieldValidator);
+            MatchRules.reportCompileError(
+                    value, value.text(), expressions.compileAuditAnnotation(text), fieldValidator);
         }
     }
 

@@ -78,7 +78,7 @@ final class WebhookConfigurationStrategy extends KindStrategy {
             validateHook(hook, fieldValidator);
             if (conditions) {
                 MatchRules.validateConditions(
-                        hook.get("matchConditions"), PolicyExpressions.ofWebhook(), fieldValidator);
+                        hook.get("matchConditions"), PolicyExpressions.forWebhook(), fieldValidator);
             }
             validateReviewVersions(hook.get("admissionReviewVersions"), fieldValidator);
             Field name = hook.get("name");

@@ -11,20 +11,23 @@ final class ApiServiceColumns {
 
     private ApiServiceColumns() {}
 
-    static TablePrinter apiServices() {
+    static TablePrinter forApiServices() {
         return TablePrinterBuilder.withNameColumn()
-                .text("Service", "The Service that serves the group version, or Local.", ApiServiceColumns::servedBy)
-                .text("Available", "Whether the API service is available.", ApiServiceColumns::available)
-                .age()
+                .textColumn(
+                        "Service",
+                        "The Service that serves the group version, or Local.",
+                        ApiServiceColumns::formatService)
+                .textColumn("Available", "Whether the API service is available.", ApiServiceColumns::formatAvailability)
+                .ageColumn()
                 .build();
     }
 
-    private static String servedBy(ObjectNode apiService) {
+    private static String formatService(ObjectNode apiService) {
         JsonNode service = Cells.at(apiService, "spec", "service");
         return service.isObject() ? Cells.text(service, "namespace") + "/" + Cells.text(service, "name") : "Local";
     }
 
-    private static String available(ObjectNode apiService) {
+    private static String formatAvailability(ObjectNode apiService) {
         JsonNode condition = Cells.condition(apiService, "Available");
         if (condition == null) {
             return "Unknown";

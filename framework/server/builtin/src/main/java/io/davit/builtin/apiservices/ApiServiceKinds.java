@@ -13,7 +13,7 @@ public final class ApiServiceKinds {
         return List.of(BuiltInKind.of("apiregistration.k8s.io/v1", "APIService", "apiservices")
                 .categories("api-extensions")
                 .subresource("status")
-                .columns(ApiServiceColumns::apiServices)
+                .columns(ApiServiceColumns::forApiServices)
                 .withStrategy(new ApiServiceStrategy(Clock.systemUTC())));
     }
 }

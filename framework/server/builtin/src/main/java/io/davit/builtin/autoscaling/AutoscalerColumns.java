@@ -15,34 +15,35 @@ final class AutoscalerColumns {
 
     private AutoscalerColumns() {}
 
-    static TablePrinter autoscalers() {
+    static TablePrinter forAutoscalers() {
         return TablePrinterBuilder.withNameColumn()
-                .text(
+                .textColumn(
                         "Reference",
                         "The resource that is scaled.",
                         h -> Cells.text(h, "spec", "scaleTargetRef", "kind")
                                 + "/"
                                 + Cells.text(h, "spec", "scaleTargetRef", "name"))
-                .text("Targets", "The current and target value of each metric.", AutoscalerColumns::targets)
-                .text(
+                .textColumn("Targets", "The current and target value of each metric.", AutoscalerColumns::formatTargets)
+                .textColumn(
                         "MinPods",
                         "The minimum number of replicas.",
                         h -> Cells.textOr(Cells.UNSET, h, "spec", "minReplicas"))
-                .number("MaxPods", "The maximum number of replicas.", h -> Cells.integer(h, "spec", "maxReplicas"))
-                .number(
+                .numberColumn(
+                        "MaxPods", "The maximum number of replicas.", h -> Cells.integer(h, "spec", "maxReplicas"))
+                .numberColumn(
                         "Replicas",
                         "The current number of replicas.",
                         h -> Cells.integer(h, "status", "currentReplicas"))
-                .age()
+                .ageColumn()
                 .build();
     }
 
-    private static String targets(ObjectNode autoscaler) {
+    private static String formatTargets(ObjectNode autoscaler) {
         JsonNode desired = metrics(autoscaler, "spec", "metrics", "targetCPUUtilizationPercentage");
         JsonNode existing = metrics(autoscaler, "status", "currentMetrics", "currentCPUUtilizationPercentage");
         List<String> all = new ArrayList<>();
         for (int i = 0; i < desired.size(); i++) {
-            all.add(target(desired.get(i), existing.path(i)));
+            all.add(formatTarget(desired.get(i), existing.path(i)));
         }
         return all.isEmpty() ? Cells.NONE : Cells.joinTruncated(all, 2, ", ");
     }
@@ -60,7 +61,7 @@ final class AutoscalerColumns {
         return Json.array().add(metric);
     }
 
-    private static String target(JsonNode desired, JsonNode existing) {
+    private static String formatTarget(JsonNode desired, JsonNode existing) {
         return switch (Cells.text(desired, "type")) {
             case "External" -> averageOrValue(desired.path("external"), existing.path("external"));
             case "Object" -> averageOrValue(desired.path("object"), existing.path("object"));
@@ -70,8 +71,9 @@ final class AutoscalerColumns {
                         : Ages.UNKNOWN;
                 yield now + "/" + Cells.text(desired, "pods", "target", "averageValue");
             }
-            case "Resource" -> resource(desired.path("resource"), existing.path("resource"));
-            case "ContainerResource" -> resource(desired.path("containerResource"), existing.path("containerResource"));
+            case "Resource" -> formatResourceMetric(desired.path("resource"), existing.path("resource"));
+            case "ContainerResource" ->
+                formatResourceMetric(desired.path("containerResource"), existing.path("containerResource"));
             default -> "<unknown type>";
         };
     }
@@ -83,16 +85,17 @@ final class AutoscalerColumns {
         return now + "/" + Cells.text(desired, "target", field) + (average ? " (avg)" : "");
     }
 
-    private static String resource(JsonNode desired, JsonNode existing) {
+    private static String formatResourceMetric(JsonNode desired, JsonNode existing) {
         String name = Cells.text(desired, "name") + ": ";
         if (Cells.has(desired, "target", "averageValue")) {
             String now = existing.isObject() ? Cells.textOr("0", existing, "current", "averageValue") : Ages.UNKNOWN;
             return name + now + "/" + Cells.text(desired, "target", "averageValue");
         }
-        return name + percent(existing.path("current"), Ages.UNKNOWN) + "/" + percent(desired.path("target"), "<auto>");
+        return name + formatPercent(existing.path("current"), Ages.UNKNOWN) + "/"
+                + formatPercent(desired.path("target"), "<auto>");
     }
 
-    private static String percent(JsonNode from, String none) {
+    private static String formatPercent(JsonNode from, String none) {
         return Cells.has(from, "averageUtilization") ? Cells.integer(from, "averageUtilization") + "%" : none;
     }
 }

@@ -34,7 +34,7 @@ public final class AutoscalerConverter implements Converter {
         Field annotations = Field.of(served.deepCopy()).get("metadata", "annotations");
         ObjectNode spec = Defaulting.ensureObject(served, "spec");
         ArrayNode metrics = Json.array();
-        parseObjects(annotations.get(METRICS_ANNOTATION)).forEach(old -> metrics.add(V1Metrics.toMetric(old)));
+        parseObjects(annotations.get(METRICS_ANNOTATION)).forEach(old -> metrics.add(V1Metrics.specToV2(old)));
         JsonNode cpu = spec.remove("targetCPUUtilizationPercentage");
         if (cpu != null && cpu.isNumber()) {
             metrics.add(cpuMetric(cpu.intValue()));
@@ -54,7 +54,8 @@ public final class AutoscalerConverter implements Converter {
         }
         JsonNode used = status.remove("currentCPUUtilizationPercentage");
         ArrayNode current = Json.array();
-        parseObjects(annotations.get(CURRENT_METRICS_ANNOTATION)).forEach(old -> current.add(V1Metrics.toStatus(old)));
+        parseObjects(annotations.get(CURRENT_METRICS_ANNOTATION))
+                .forEach(old -> current.add(V1Metrics.statusToV2(old)));
         if (current.isEmpty() && used != null && used.isNumber()) {
             ObjectNode resource = Json.object().put("name", "cpu");
             resource.set("current", Json.object().set("averageUtilization", used));
@@ -82,7 +83,7 @@ public final class AutoscalerConverter implements Converter {
                     && Field.of(metric).get("resource", "name").hasValue("cpu")
                     && utilization.isPresent();
             if (!cpu) {
-                others.add(V1Metrics.ofMetric(metric));
+                others.add(V1Metrics.specToV1(metric));
             } else if (!spec.has("targetCPUUtilizationPercentage")) {
                 spec.set("targetCPUUtilizationPercentage", utilization.value());
             }
@@ -93,7 +94,7 @@ public final class AutoscalerConverter implements Converter {
             Meta.of(stored)
                     .annotation(
                             BEHAVIOR_ANNOTATION,
-                            Json.text(GoStructFormat.of("HorizontalPodAutoscalerBehavior", behavior)));
+                            Json.text(GoStructFormat.format("HorizontalPodAutoscalerBehavior", behavior)));
         }
         if (stored.get("status") instanceof ObjectNode status) {
             convertStatusToV1(stored, status);
@@ -109,10 +110,11 @@ public final class AutoscalerConverter implements Converter {
             if (resource.get("name").hasValue("cpu") && utilization.isPresent()) {
                 status.set("currentCPUUtilizationPercentage", utilization.value());
             }
-            current.add(V1Metrics.ofStatus(metric));
+            current.add(V1Metrics.statusToV1(metric));
         }
         ArrayNode conditions = Json.array();
-        Defaulting.objects(status, "conditions").forEach(condition -> conditions.add(V1Metrics.condition(condition)));
+        Defaulting.objects(status, "conditions")
+                .forEach(condition -> conditions.add(V1Metrics.conditionToV1(condition)));
         status.remove(List.of("currentMetrics", "conditions"));
         annotate(stored, CURRENT_METRICS_ANNOTATION, current);
         annotate(stored, CONDITIONS_ANNOTATION, conditions);

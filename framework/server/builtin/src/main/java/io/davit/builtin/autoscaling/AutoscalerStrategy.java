@@ -38,7 +38,7 @@ final class AutoscalerStrategy extends KindStrategy {
 
     @Override
     public void validate(ObjectNode object, FieldErrors errors) {
-        check(object, false, errors);
+        validateAutoscaler(object, false, errors);
         MetricRules.validateContainerNames(
                 Field.of(object).get("spec", "metrics"), List.of(), FieldValidator.into(errors));
     }
@@ -46,7 +46,7 @@ final class AutoscalerStrategy extends KindStrategy {
     @Override
     public void validateUpdate(ObjectNode object, ObjectNode old, FieldErrors errors) {
         Field before = Field.of(old).get("spec", "scaleTargetRef", "apiVersion");
-        check(
+        validateAutoscaler(
                 object,
                 Field.of(object).get("spec", "scaleTargetRef", "apiVersion").semanticallyEquals(before),
                 errors);
@@ -56,7 +56,7 @@ final class AutoscalerStrategy extends KindStrategy {
                 FieldValidator.into(errors));
     }
 
-    private static void check(ObjectNode object, boolean knownTarget, FieldErrors errors) {
+    private static void validateAutoscaler(ObjectNode object, boolean knownTarget, FieldErrors errors) {
         Field spec = Field.of(object).get("spec");
         FieldValidator fieldValidator = FieldValidator.into(errors);
         validateReplicas(spec.get("minReplicas"), spec.get("maxReplicas"), fieldValidator);

@@ -15,14 +15,14 @@ public final class AutoscalingKinds {
                         .shortNames("hpa")
                         .categories("all")
                         .subresource("status")
-                        .columns(AutoscalerColumns::autoscalers)
+                        .columns(AutoscalerColumns::forAutoscalers)
                         .withStrategy(new AutoscalerStrategy()),
                 BuiltInKind.of("autoscaling/v1", "HorizontalPodAutoscaler", "horizontalpodautoscalers")
                         .namespaced()
                         .shortNames("hpa")
                         .categories("all")
                         .subresource("status")
-                        .columns(AutoscalerColumns::autoscalers)
+                        .columns(AutoscalerColumns::forAutoscalers)
                         .storedAs("autoscaling/v2", new AutoscalerConverter())
                         .withStrategy(new AutoscalerStrategy()));
     }

@@ -11,7 +11,7 @@ final class V1Metrics {
 
     private V1Metrics() {}
 
-    private static String source(Field metric) {
+    private static String sourceFieldName(Field metric) {
         String type = metric.get("type").text();
         return type.isEmpty() ? "" : type.substring(0, 1).toLowerCase(Locale.ROOT) + type.substring(1);
     }
@@ -23,18 +23,18 @@ final class V1Metrics {
     }
 
     /** Converts a metric in the spec, whose v1 field names start with {@code target}. */
-    static ObjectNode ofMetric(ObjectNode metric) {
+    static ObjectNode specToV1(ObjectNode metric) {
         return flatten(metric, "target", false);
     }
 
     /** Converts a metric in the status, whose v1 field names start with {@code current}. Unknown values become 0. */
-    static ObjectNode ofStatus(ObjectNode metric) {
+    static ObjectNode statusToV1(ObjectNode metric) {
         return flatten(metric, "current", true);
     }
 
     private static ObjectNode flatten(ObjectNode metric, String amounts, boolean zeroWhenAbsent) {
         Field from = Field.of(metric);
-        String name = source(from);
+        String name = sourceFieldName(from);
         Field source = from.get(name);
         Field value = source.get(amounts, "value");
         Field average = source.get(amounts, "averageValue");
@@ -64,7 +64,7 @@ final class V1Metrics {
         return wrap(from, name, flat.object);
     }
 
-    static ObjectNode condition(ObjectNode condition) {
+    static ObjectNode conditionToV1(ObjectNode condition) {
         Field from = Field.of(condition);
         FlatBuilder flat = new FlatBuilder().putText("type", from.get("type")).putText("status", from.get("status"));
         if (from.get("lastTransitionTime").isAbsent()) {
@@ -76,9 +76,9 @@ final class V1Metrics {
                 .object;
     }
 
-    static ObjectNode toMetric(ObjectNode old) {
+    static ObjectNode specToV2(ObjectNode old) {
         Field from = Field.of(old);
-        String name = source(from);
+        String name = sourceFieldName(from);
         Field source = from.get(name);
         FlatBuilder target = new FlatBuilder();
         FlatBuilder content = new FlatBuilder();
@@ -109,9 +109,9 @@ final class V1Metrics {
         return wrap(from, name, content.object);
     }
 
-    static ObjectNode toStatus(ObjectNode old) {
+    static ObjectNode statusToV2(ObjectNode old) {
         Field from = Field.of(old);
-        String name = source(from);
+        String name = sourceFieldName(from);
         Field source = from.get(name);
         FlatBuilder current = new FlatBuilder();
         FlatBuilder content = new FlatBuilder();

@@ -15,14 +15,14 @@ public final class BatchKinds {
                         .shortNames("cj")
                         .categories("all")
                         .subresource("status")
-                        .columns(JobColumns::cronJobs)
+                        .columns(JobColumns::forCronJobs)
                         .withStrategy(new CronJobStrategy()),
                 BuiltInKind.of("batch/v1", "Job", "jobs")
                         .namespaced()
                         .categories("all")
                         .subresource("status")
                         .selectableFields("status.successful:status.succeeded=0")
-                        .columns(JobColumns::jobs)
+                        .columns(JobColumns::forJobs)
                         .withStrategy(new JobStrategy()));
     }
 }

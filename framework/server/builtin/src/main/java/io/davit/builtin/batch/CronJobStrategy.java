@@ -47,15 +47,15 @@ final class CronJobStrategy extends KindStrategy {
 
     @Override
     protected void beforeCreate(ObjectNode object) {
-        AlphaFields.dropFromTemplate(job(object), null);
+        AlphaFields.dropFromTemplate(ensureJobTemplate(object), null);
     }
 
     @Override
     protected void beforeUpdate(ObjectNode object, ObjectNode old) {
-        AlphaFields.dropFromTemplate(job(object), job(old));
+        AlphaFields.dropFromTemplate(ensureJobTemplate(object), ensureJobTemplate(old));
     }
 
-    private static ObjectNode job(ObjectNode object) {
+    private static ObjectNode ensureJobTemplate(ObjectNode object) {
         return Defaulting.ensureObject(Defaulting.ensureObject(object, "spec"), "jobTemplate");
     }
 

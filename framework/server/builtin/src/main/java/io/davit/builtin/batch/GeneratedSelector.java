@@ -29,7 +29,7 @@ final class GeneratedSelector {
 
     private GeneratedSelector() {}
 
-    static void add(ObjectNode job) {
+    static void applyTo(ObjectNode job) {
         ObjectNode spec = Defaulting.ensureObject(job, "spec");
         if (spec.path("manualSelector").asBoolean(false)) {
             return;
@@ -47,8 +47,8 @@ final class GeneratedSelector {
         ObjectNode selector = Defaulting.ensureObject(spec, "selector");
         ObjectNode matchLabels = Defaulting.ensureObject(selector, "matchLabels");
         Defaulting.defaultStringPointer(matchLabels, UID_LABEL, Meta.of(job).uid());
-        selector.set("matchLabels", sorted(matchLabels));
-        template.set("labels", sorted(labels));
+        selector.set("matchLabels", withSortedKeys(matchLabels));
+        template.set("labels", withSortedKeys(labels));
     }
 
     /** Returns whether a Job has only the labels that were generated for its template. */
@@ -60,7 +60,7 @@ final class GeneratedSelector {
     }
 
     /** Sorts a map by key, as error messages show it. */
-    private static ObjectNode sorted(ObjectNode map) {
+    private static ObjectNode withSortedKeys(ObjectNode map) {
         TreeMap<String, JsonNode> entries = new TreeMap<>();
         map.properties().forEach(entry -> entries.put(entry.getKey(), entry.getValue()));
         ObjectNode sorted = Json.object();

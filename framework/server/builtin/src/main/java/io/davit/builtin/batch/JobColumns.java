@@ -16,36 +16,36 @@ final class JobColumns {
 
     private JobColumns() {}
 
-    static TablePrinter jobs() {
+    static TablePrinter forJobs() {
         return TablePrinterBuilder.withNameColumn()
-                .text("Status", "The status of the job.", JobColumns::status)
-                .text(
+                .textColumn("Status", "The status of the job.", JobColumns::formatStatus)
+                .textColumn(
                         "Completions",
                         "The number of succeeded pods and of required completions.",
-                        JobColumns::completions)
-                .timeColumn("Duration", "How long the job has run.", JobColumns::duration)
-                .age()
-                .wide()
-                .text(
+                        JobColumns::formatCompletions)
+                .timeColumn("Duration", "How long the job has run.", JobColumns::formatDuration)
+                .ageColumn()
+                .beginWideColumns()
+                .textColumn(
                         "Containers",
                         "The names of the containers in the template.",
                         j -> Cells.join(Cells.at(j, "spec", "template", "spec", "containers"), "name"))
-                .text(
+                .textColumn(
                         "Images",
                         "The images of the containers in the template.",
                         j -> Cells.join(Cells.at(j, "spec", "template", "spec", "containers"), "image"))
-                .text(
+                .textColumn(
                         "Selector",
                         "The label selector for the job's pods.",
                         j -> Selectors.formatOrNone(Cells.at(j, "spec", "selector")))
                 .build();
     }
 
-    static TablePrinter cronJobs() {
+    static TablePrinter forCronJobs() {
         String[] template = {"spec", "jobTemplate", "spec", "template", "spec", "containers"};
         return TablePrinterBuilder.withNameColumn()
-                .text("Schedule", "The schedule in cron format.", c -> Cells.text(c, "spec", "schedule"))
-                .text(
+                .textColumn("Schedule", "The schedule in cron format.", c -> Cells.text(c, "spec", "schedule"))
+                .textColumn(
                         "Timezone",
                         "The time zone of the schedule.",
                         c -> Cells.textOr(Cells.NONE, c, "spec", "timeZone"))
@@ -55,29 +55,29 @@ final class JobColumns {
                         "",
                         "Whether the creation of jobs is suspended.",
                         (c, now) -> StringNode.valueOf(Cells.formatBoolean(Cells.at(c, "spec", "suspend"))))
-                .integer(
+                .integerColumn(
                         "Active",
                         "The number of running jobs.",
                         c -> Cells.at(c, "status", "active").size())
-                .timeColumn("Last Schedule", "The time since a job was last scheduled.", JobColumns::lastSchedule)
-                .age()
-                .wide()
-                .text(
+                .timeColumn("Last Schedule", "The time since a job was last scheduled.", JobColumns::formatLastSchedule)
+                .ageColumn()
+                .beginWideColumns()
+                .textColumn(
                         "Containers",
                         "The names of the containers in the template.",
                         c -> Cells.join(Cells.at(c, template), "name"))
-                .text(
+                .textColumn(
                         "Images",
                         "The images of the containers in the template.",
                         c -> Cells.join(Cells.at(c, template), "image"))
-                .text(
+                .textColumn(
                         "Selector",
                         "The label selector of the job template.",
                         c -> Selectors.formatOrNone(Cells.at(c, "spec", "jobTemplate", "spec", "selector")))
                 .build();
     }
 
-    private static String status(ObjectNode job) {
+    private static String formatStatus(ObjectNode job) {
         for (String end : List.of("Complete", "Failed")) {
             if (Cells.isTrue(job, end)) {
                 return end;
@@ -94,7 +94,7 @@ final class JobColumns {
         return "Running";
     }
 
-    private static String completions(ObjectNode job) {
+    private static String formatCompletions(ObjectNode job) {
         long succeeded = Cells.integer(job, "status", "succeeded");
         if (Cells.has(job, "spec", "completions")) {
             return succeeded + "/" + Cells.integer(job, "spec", "completions");
@@ -103,7 +103,7 @@ final class JobColumns {
         return parallelism > 1 ? succeeded + "/1 of " + parallelism : succeeded + "/1";
     }
 
-    private static String duration(ObjectNode job, Instant now) {
+    private static String formatDuration(ObjectNode job, Instant now) {
         Instant start = Ages.parseInstant(Cells.text(job, "status", "startTime"));
         if (start == null) {
             return "";
@@ -112,7 +112,7 @@ final class JobColumns {
         return Ages.humanDuration(Duration.between(start, end == null ? now : end));
     }
 
-    private static String lastSchedule(ObjectNode cronJob, Instant now) {
+    private static String formatLastSchedule(ObjectNode cronJob, Instant now) {
         String last = Cells.text(cronJob, "status", "lastScheduleTime");
         return last.isEmpty() ? Cells.NONE : Ages.since(last, now);
     }

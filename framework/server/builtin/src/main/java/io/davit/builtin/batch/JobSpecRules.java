@@ -75,7 +75,7 @@ final class JobSpecRules {
                         .errors()
                         .invalid(
                                 spec.get("successPolicy").path(),
-                                GoStructFormat.of(
+                                GoStructFormat.format(
                                         "SuccessPolicy",
                                         spec.get("successPolicy").value()),
                                 "requires indexed completion mode");

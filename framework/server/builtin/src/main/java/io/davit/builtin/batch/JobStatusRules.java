@@ -108,7 +108,7 @@ final class JobStatusRules {
                     .errors()
                     .invalid(
                             uncounted.path(),
-                            GoStructFormat.of("UncountedTerminatedPods", uncounted.value()),
+                            GoStructFormat.format("UncountedTerminatedPods", uncounted.value()),
                             "uncountedTerminatedPods needs to be empty for finished job");
         }
     }

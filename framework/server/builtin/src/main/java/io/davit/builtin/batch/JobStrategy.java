@@ -35,7 +35,7 @@ final class JobStrategy extends KindStrategy implements CompletedByUpdate, Delet
 
     @Override
     protected void beforeCreate(ObjectNode job) {
-        GeneratedSelector.add(job);
+        GeneratedSelector.applyTo(job);
         AlphaFields.dropFromTemplate(job, null);
     }
 
@@ -94,10 +94,10 @@ final class JobStrategy extends KindStrategy implements CompletedByUpdate, Delet
         validateImmutable(spec.get("successPolicy"), before.get("successPolicy"), "SuccessPolicy", errors);
     }
 
-    private static void validateImmutable(Field now, Field before, String type, FieldErrors errors) {
-        if (!now.semanticallyEquals(before)) {
-            JsonNode badValue = now.isAbsent() ? null : GoStructFormat.of(type, now.value());
-            errors.invalid(now.path(), badValue, "field is immutable");
+    private static void validateImmutable(Field updated, Field before, String type, FieldErrors errors) {
+        if (!updated.semanticallyEquals(before)) {
+            JsonNode badValue = updated.isAbsent() ? null : GoStructFormat.format(type, updated.value());
+            errors.invalid(updated.path(), badValue, "field is immutable");
         }
     }
 
@@ -159,10 +159,10 @@ final class JobStrategy extends KindStrategy implements CompletedByUpdate, Delet
         }
     }
 
-    private static void validateResources(ObjectNode allowed, @Nullable ObjectNode now) {
+    private static void validateResources(ObjectNode allowed, @Nullable ObjectNode updated) {
         for (String list : List.of("containers", "initContainers")) {
             List<ObjectNode> allowedItems = Defaulting.objects(allowed, list);
-            List<ObjectNode> theirs = Defaulting.objects(now, list);
+            List<ObjectNode> theirs = Defaulting.objects(updated, list);
             for (int i = 0; i < Math.min(allowedItems.size(), theirs.size()); i++) {
                 Defaulting.copyField("resources", allowedItems.get(i), theirs.get(i));
             }

@@ -17,7 +17,7 @@ record ApprovalStrategy(CertificateRequestStrategy main) implements Strategy {
         ObjectNode status = Defaulting.ensureObject(object, "status");
         ObjectNode before = Defaulting.objectOrNull(old, "status");
         Defaulting.copyField("certificate", status, before);
-        CertificateConditions.setTimestamps(status, before, main.now());
+        CertificateConditions.setTimestamps(status, before, main.currentTimestamp());
     }
 
     @Override

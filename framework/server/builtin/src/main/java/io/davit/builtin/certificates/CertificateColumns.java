@@ -12,29 +12,30 @@ final class CertificateColumns {
 
     private CertificateColumns() {}
 
-    static TablePrinter signingRequests() {
+    static TablePrinter forSigningRequests() {
         return TablePrinterBuilder.withNameColumn()
-                .age()
-                .text("SignerName", "The requested signer.", r -> Cells.textOr(Cells.NONE, r, "spec", "signerName"))
-                .text("Requestor", "The user who created the request.", r -> Cells.text(r, "spec", "username"))
-                .text(
+                .ageColumn()
+                .textColumn(
+                        "SignerName", "The requested signer.", r -> Cells.textOr(Cells.NONE, r, "spec", "signerName"))
+                .textColumn("Requestor", "The user who created the request.", r -> Cells.text(r, "spec", "username"))
+                .textColumn(
                         "RequestedDuration",
                         "The requested validity period of the certificate.",
-                        CertificateColumns::duration)
-                .text(
+                        CertificateColumns::formatDuration)
+                .textColumn(
                         "Condition",
                         "Whether the request is pending, approved, denied, failed or issued.",
-                        CertificateColumns::condition)
+                        CertificateColumns::formatCondition)
                 .build();
     }
 
-    private static String duration(ObjectNode request) {
+    private static String formatDuration(ObjectNode request) {
         return Cells.has(request, "spec", "expirationSeconds")
                 ? Ages.humanDuration(Duration.ofSeconds(Cells.integer(request, "spec", "expirationSeconds")))
                 : Cells.NONE;
     }
 
-    private static String condition(ObjectNode request) {
+    private static String formatCondition(ObjectNode request) {
         String decision = "Pending";
         if (Cells.condition(request, "Denied") != null) {
             decision = "Denied";

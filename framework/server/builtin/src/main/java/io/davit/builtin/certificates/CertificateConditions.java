@@ -28,15 +28,17 @@ final class CertificateConditions {
         for (ObjectNode condition : Defaulting.objects(status, "conditions")) {
             Defaulting.defaultString(condition, "lastUpdateTime", now);
             if (!condition.hasNonNull("lastTransitionTime")) {
-                Field same = of(
-                                Field.of(old, FieldPath.root()),
-                                Field.of(condition).get("type").text())
-                        .stream()
-                        .filter(before -> before.get("status")
-                                .semanticallyEquals(Field.of(condition).get("status")))
-                        .filter(before -> !before.get("lastTransitionTime").isZero())
-                        .findFirst()
-                        .orElse(null);
+                Field same =
+                        findByType(
+                                        Field.of(old, FieldPath.root()),
+                                        Field.of(condition).get("type").text())
+                                .stream()
+                                .filter(before -> before.get("status")
+                                        .semanticallyEquals(Field.of(condition).get("status")))
+                                .filter(before ->
+                                        !before.get("lastTransitionTime").isZero())
+                                .findFirst()
+                                .orElse(null);
                 condition.put(
                         "lastTransitionTime",
                         same == null ? now : same.get("lastTransitionTime").text());
@@ -50,7 +52,7 @@ final class CertificateConditions {
         Set<String> written = new HashSet<>();
         for (ObjectNode condition : Defaulting.objects(status, "conditions")) {
             String type = Field.of(condition).get("type").text();
-            List<Field> before = of(Field.of(old, FieldPath.root()), type);
+            List<Field> before = findByType(Field.of(old, FieldPath.root()), type);
             boolean decided = DECISION_TYPES.contains(type) && !before.isEmpty() && written.add(type);
             next.add(decided ? before.getFirst().value().deepCopy() : condition);
         }
@@ -87,26 +89,26 @@ final class CertificateConditions {
     }
 
     /** Checks that Approved, Denied and Failed are never removed, and are added only where allowed. */
-    static void checkChange(Field now, Field old, boolean deciding, FieldValidator fieldValidator) {
+    static void checkChange(Field now, Field old, boolean isApproval, FieldValidator fieldValidator) {
         for (String type : PERMANENT_TYPES) {
-            int before = count(old, type);
-            int after = count(now, type);
+            int before = countOfType(old, type);
+            int after = countOfType(now, type);
             String quoted = Json.quote(type);
             if (after < before) {
                 fieldValidator.forbidden(now, "updates may not remove a condition of type " + quoted);
-            } else if (after > before && !deciding && DECISION_TYPES.contains(type)) {
+            } else if (after > before && !isApproval && DECISION_TYPES.contains(type)) {
                 fieldValidator.forbidden(now, "updates may not add a condition of type " + quoted);
             }
         }
     }
 
-    private static int count(Field conditions, String type) {
+    private static int countOfType(Field conditions, String type) {
         return (int) conditions.items().stream()
                 .filter(each -> each.get("type").hasValue(type))
                 .count();
     }
 
-    private static List<Field> of(Field status, String type) {
+    private static List<Field> findByType(Field status, String type) {
         return status.get("conditions").items().stream()
                 .filter(each -> each.get("type").hasValue(type))
                 .toList();

@@ -16,7 +16,7 @@ public final class CertificateKinds {
                         .subresource("approval")
                         .subresource("status")
                         .selectableFields("spec.signerName")
-                        .columns(CertificateColumns::signingRequests)
+                        .columns(CertificateColumns::forSigningRequests)
                         .metadataChecks(2, 1, 2)
                         .withStrategy(new CertificateRequestStrategy(Clock.systemUTC())));
     }

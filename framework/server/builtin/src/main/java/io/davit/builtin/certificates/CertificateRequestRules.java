@@ -11,20 +11,20 @@ final class CertificateRequestRules {
 
     private CertificateRequestRules() {}
 
-    static String problem(String request) {
+    static String requestProblem(String request) {
         String pem = text(request);
         String type = blockType(pem);
         if (!type.equals(CSR_PEM_TYPE)) {
             return "PEM block type must be CERTIFICATE REQUEST";
         }
-        byte[] der = content(pem, type);
+        byte[] der = pemContent(pem, type);
         return isSequence(der) ? "" : "asn1: structure error: a certificate request is a sequence";
     }
 
     /** Returns the DER bytes of the request; empty if there are none. */
-    static byte[] der(String request) {
+    static byte[] toDer(String request) {
         String pem = text(request);
-        return blockType(pem).equals(CSR_PEM_TYPE) ? content(pem, CSR_PEM_TYPE) : new byte[0];
+        return blockType(pem).equals(CSR_PEM_TYPE) ? pemContent(pem, CSR_PEM_TYPE) : new byte[0];
     }
 
     static String certificateProblem(String certificate) {
@@ -51,7 +51,7 @@ final class CertificateRequestRules {
         return pem.indexOf("-----END " + type + "-----", end) < 0 ? "" : type;
     }
 
-    private static byte[] content(String pem, String type) {
+    private static byte[] pemContent(String pem, String type) {
         String head = "-----BEGIN " + type + "-----";
         int from = pem.indexOf(head) + head.length();
         String body = pem.substring(from, pem.indexOf("-----END " + type, from));

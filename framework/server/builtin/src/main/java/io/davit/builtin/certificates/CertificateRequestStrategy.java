@@ -67,7 +67,8 @@ public final class CertificateRequestStrategy extends KindStrategy {
     public void validate(ObjectNode object, FieldErrors errors) {
         Field spec = Field.of(object).get("spec");
         FieldValidator fieldValidator = FieldValidator.into(errors);
-        String problem = CertificateRequestRules.problem(spec.get("request").text());
+        String problem =
+                CertificateRequestRules.requestProblem(spec.get("request").text());
         if (!problem.isEmpty()) {
             fieldValidator.invalid(spec.get("request"), problem);
         }
@@ -99,7 +100,7 @@ public final class CertificateRequestStrategy extends KindStrategy {
     protected void beforeStatusUpdate(ObjectNode object, ObjectNode old) {
         ObjectNode status = Defaulting.ensureObject(object, "status");
         CertificateConditions.keepDecisions(status, Defaulting.objectOrNull(old, "status"));
-        CertificateConditions.setTimestamps(status, Defaulting.objectOrNull(old, "status"), now());
+        CertificateConditions.setTimestamps(status, Defaulting.objectOrNull(old, "status"), currentTimestamp());
     }
 
     @Override
@@ -120,7 +121,7 @@ public final class CertificateRequestStrategy extends KindStrategy {
         }
     }
 
-    String now() {
+    String currentTimestamp() {
         return clock.instant().truncatedTo(ChronoUnit.SECONDS).toString();
     }
 

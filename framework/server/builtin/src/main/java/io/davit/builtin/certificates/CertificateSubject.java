@@ -9,8 +9,8 @@ import javax.security.auth.x500.X500Principal;
 /** Reads the subject of a certificate signing request. */
 public final class CertificateSubject {
 
-    private static final int SEQUENCE = 0x30;
-    private static final int LONG_FORM = 0x80;
+    private static final int SEQUENCE_TAG = 0x30;
+    private static final int LONG_FORM_LENGTH = 0x80;
 
     private CertificateSubject() {}
 
@@ -23,32 +23,32 @@ public final class CertificateSubject {
      */
     public static List<String> organizations(String request) {
         try {
-            return DistinguishedName.values(subject(CertificateRequestRules.der(request)), "O");
+            return DistinguishedName.values(readSubject(CertificateRequestRules.toDer(request)), "O");
         } catch (IllegalArgumentException | BufferUnderflowException unreadable) {
             return List.of();
         }
     }
 
     /** Extracts the subject, which follows the version in {@code CertificationRequestInfo}. */
-    private static X500Principal subject(byte[] der) {
-        ByteBuffer information = content(content(ByteBuffer.wrap(der)));
-        content(information);
+    private static X500Principal readSubject(byte[] der) {
+        ByteBuffer information = readElementContent(readElementContent(ByteBuffer.wrap(der)));
+        readElementContent(information);
         information.mark();
-        ByteBuffer subject = content(information);
+        ByteBuffer subject = readElementContent(information);
         byte[] encoded = new byte[information.position() - information.reset().position()];
         information.get(encoded);
-        if ((encoded[0] & 0xff) != SEQUENCE || subject.remaining() >= encoded.length) {
+        if ((encoded[0] & 0xff) != SEQUENCE_TAG || subject.remaining() >= encoded.length) {
             throw new IllegalArgumentException("no subject");
         }
         return new X500Principal(encoded);
     }
 
     /** Returns the content of the next DER element, and advances past it. */
-    private static ByteBuffer content(ByteBuffer elements) {
+    private static ByteBuffer readElementContent(ByteBuffer elements) {
         elements.get();
         int length = elements.get() & 0xff;
-        if (length >= LONG_FORM) {
-            int bytes = length - LONG_FORM;
+        if (length >= LONG_FORM_LENGTH) {
+            int bytes = length - LONG_FORM_LENGTH;
             length = 0;
             for (int i = 0; i < bytes; i++) {
                 length = length << 8 | elements.get() & 0xff;

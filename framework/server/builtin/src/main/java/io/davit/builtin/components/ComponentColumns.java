@@ -14,18 +14,19 @@ final class ComponentColumns {
 
     private ComponentColumns() {}
 
-    static TablePrinter componentStatuses() {
+    static TablePrinter forComponentStatuses() {
         return TablePrinterBuilder.withNameColumn()
-                .text("Status", "Whether the component is healthy.", ComponentColumns::health)
-                .text(
+                .textColumn("Status", "Whether the component is healthy.", ComponentColumns::formatHealth)
+                .textColumn(
                         "Message",
                         "The message from the component's health check.",
                         c -> healthyConditionField(c, "message"))
-                .text("Error", "The error from the component's health check.", c -> healthyConditionField(c, "error"))
+                .textColumn(
+                        "Error", "The error from the component's health check.", c -> healthyConditionField(c, "error"))
                 .build();
     }
 
-    private static String health(ObjectNode component) {
+    private static String formatHealth(ObjectNode component) {
         JsonNode healthy = healthyCondition(component);
         if (healthy == null) {
             return "Unknown";

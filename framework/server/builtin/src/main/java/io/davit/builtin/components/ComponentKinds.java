@@ -12,7 +12,7 @@ public final class ComponentKinds {
         return List.of(BuiltInKind.of("v1", "ComponentStatus", "componentstatuses")
                 .shortNames("cs")
                 .verbs("get", "list")
-                .columns(ComponentColumns::componentStatuses)
+                .columns(ComponentColumns::forComponentStatuses)
                 .deprecated("v1 ComponentStatus is deprecated in v1.19+")
                 .withGenericStrategy());
     }

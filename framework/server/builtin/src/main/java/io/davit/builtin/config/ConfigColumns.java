@@ -9,24 +9,24 @@ final class ConfigColumns {
 
     private ConfigColumns() {}
 
-    static TablePrinter configMaps() {
+    static TablePrinter forConfigMaps() {
         return TablePrinterBuilder.withNameColumn()
-                .number(
+                .numberColumn(
                         "Data",
                         "The number of data entries.",
                         c -> c.path("data").size() + (long) c.path("binaryData").size())
-                .age()
+                .ageColumn()
                 .build();
     }
 
-    static TablePrinter secrets() {
+    static TablePrinter forSecrets() {
         return TablePrinterBuilder.withNameColumn()
-                .text("Type", "The type of the secret.", s -> Cells.text(s, "type"))
-                .number(
+                .textColumn("Type", "The type of the secret.", s -> Cells.text(s, "type"))
+                .numberColumn(
                         "Data",
                         "The number of data entries.",
                         s -> s.path("data").size())
-                .age()
+                .ageColumn()
                 .build();
     }
 }

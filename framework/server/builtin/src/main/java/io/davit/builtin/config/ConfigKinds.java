@@ -13,13 +13,13 @@ public final class ConfigKinds {
                 BuiltInKind.of("v1", "ConfigMap", "configmaps")
                         .namespaced()
                         .shortNames("cm")
-                        .columns(ConfigColumns::configMaps)
+                        .columns(ConfigColumns::forConfigMaps)
                         .metadataChecks(2, 1, 2)
                         .withStrategy(new ConfigMapStrategy()),
                 BuiltInKind.of("v1", "Secret", "secrets")
                         .namespaced()
                         .selectableFields("type")
-                        .columns(ConfigColumns::secrets)
+                        .columns(ConfigColumns::forSecrets)
                         .metadataChecks(2, 1, 2)
                         .withStrategy(new SecretStrategy()));
     }

@@ -27,7 +27,7 @@ final class ImmutableData {
         }
     }
 
-    private static boolean sameContent(Field now, Field before) {
-        return (now.size() == 0 && before.size() == 0) || now.semanticallyEquals(before);
+    private static boolean sameContent(Field updated, Field before) {
+        return (updated.size() == 0 && before.size() == 0) || updated.semanticallyEquals(before);
     }
 }

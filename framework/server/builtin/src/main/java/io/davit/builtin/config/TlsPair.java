@@ -16,11 +16,11 @@ final class TlsPair {
 
     /** Returns at most one warning. */
     static List<String> warnings(byte[] certificate, byte[] key) {
-        List<String> inCertificate = blocks(certificate);
+        List<String> inCertificate = pemBlockTypes(certificate);
         if (!inCertificate.contains("CERTIFICATE")) {
             return List.of(noCertificateMessage(inCertificate));
         }
-        List<String> inKey = blocks(key);
+        List<String> inKey = pemBlockTypes(key);
         if (inKey.stream().noneMatch(type -> type.endsWith("PRIVATE KEY"))) {
             return List.of(noKeyMessage(inKey));
         }
@@ -50,7 +50,7 @@ final class TlsPair {
                 + " following types: [" + String.join(" ", found) + "]";
     }
 
-    private static List<String> blocks(byte[] pem) {
+    private static List<String> pemBlockTypes(byte[] pem) {
         List<String> types = new ArrayList<>();
         Matcher matcher = PEM_BLOCK.matcher(new String(pem, StandardCharsets.ISO_8859_1));
         while (matcher.find()) {

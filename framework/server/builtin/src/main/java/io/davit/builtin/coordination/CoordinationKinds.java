@@ -11,7 +11,7 @@ public final class CoordinationKinds {
     public static List<BuiltInKind> all() {
         return List.of(BuiltInKind.of("coordination.k8s.io/v1", "Lease", "leases")
                 .namespaced()
-                .columns(LeaseColumns::leases)
+                .columns(LeaseColumns::forLeases)
                 .allowCreateOnUpdate()
                 .requiresResourceVersion()
                 .metadataChecks(2, 0, 0)

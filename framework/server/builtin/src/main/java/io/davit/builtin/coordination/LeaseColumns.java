@@ -9,10 +9,11 @@ final class LeaseColumns {
 
     private LeaseColumns() {}
 
-    static TablePrinter leases() {
+    static TablePrinter forLeases() {
         return TablePrinterBuilder.withNameColumn()
-                .text("Holder", "The identity of the current holder.", l -> Cells.text(l, "spec", "holderIdentity"))
-                .age()
+                .textColumn(
+                        "Holder", "The identity of the current holder.", l -> Cells.text(l, "spec", "holderIdentity"))
+                .ageColumn()
                 .build();
     }
 }

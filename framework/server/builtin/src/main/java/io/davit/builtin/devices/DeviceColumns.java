@@ -12,14 +12,14 @@ final class DeviceColumns {
 
     private DeviceColumns() {}
 
-    static TablePrinter claims() {
+    static TablePrinter forClaims() {
         return TablePrinterBuilder.withNameColumn()
-                .text("State", "The allocation state of the claim.", DeviceColumns::state)
-                .age()
+                .textColumn("State", "The allocation state of the claim.", DeviceColumns::formatState)
+                .ageColumn()
                 .build();
     }
 
-    private static String state(ObjectNode claim) {
+    private static String formatState(ObjectNode claim) {
         List<String> states = new ArrayList<>();
         boolean deleted = Cells.isTerminating(claim);
         if (deleted) {
@@ -36,12 +36,12 @@ final class DeviceColumns {
         return String.join(",", states);
     }
 
-    static TablePrinter slices() {
+    static TablePrinter forSlices() {
         return TablePrinterBuilder.withNameColumn()
-                .text("Node", "The node that provides the devices.", s -> Cells.text(s, "spec", "nodeName"))
-                .text("Driver", "The driver of the devices.", s -> Cells.text(s, "spec", "driver"))
-                .text("Pool", "The pool that the devices belong to.", s -> Cells.text(s, "spec", "pool", "name"))
-                .age()
+                .textColumn("Node", "The node that provides the devices.", s -> Cells.text(s, "spec", "nodeName"))
+                .textColumn("Driver", "The driver of the devices.", s -> Cells.text(s, "spec", "driver"))
+                .textColumn("Pool", "The pool that the devices belong to.", s -> Cells.text(s, "spec", "pool", "name"))
+                .ageColumn()
                 .build();
     }
 }

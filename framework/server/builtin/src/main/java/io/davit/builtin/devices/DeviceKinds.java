@@ -20,7 +20,7 @@ public final class DeviceKinds {
                 BuiltInKind.of("resource.k8s.io/v1", "ResourceClaim", "resourceclaims")
                         .namespaced()
                         .subresource("status")
-                        .columns(DeviceColumns::claims)
+                        .columns(DeviceColumns::forClaims)
                         .returnsDeletedObject()
                         .metadataChecks(2, 1, 2)
                         .withStrategy(new ResourceClaimStrategy()),
@@ -32,7 +32,7 @@ public final class DeviceKinds {
                         .withStrategy(new ResourceClaimTemplateStrategy()),
                 BuiltInKind.of("resource.k8s.io/v1", "ResourceSlice", "resourceslices")
                         .selectableFields("spec.nodeName", "spec.driver")
-                        .columns(DeviceColumns::slices)
+                        .columns(DeviceColumns::forSlices)
                         .returnsDeletedObject()
                         .withStrategy(new ResourceSliceStrategy(Clock.systemUTC())));
     }

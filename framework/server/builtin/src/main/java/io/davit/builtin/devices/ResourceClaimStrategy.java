@@ -34,7 +34,7 @@ final class ResourceClaimStrategy extends KindStrategy {
     public void validateUpdate(ObjectNode object, ObjectNode old, FieldErrors errors) {
         Field now = Field.of(object).get("spec");
         if (!now.semanticallyEquals(Field.of(old).get("spec"))) {
-            errors.invalid(now.path(), GoStructFormat.of("ResourceClaimSpec", now.value()), "field is immutable");
+            errors.invalid(now.path(), GoStructFormat.format("ResourceClaimSpec", now.value()), "field is immutable");
         }
     }
 

@@ -35,7 +35,7 @@ final class ResourceClaimTemplateStrategy extends KindStrategy {
         Field now = Field.of(object).get("spec");
         if (!now.semanticallyEquals(Field.of(old).get("spec"))) {
             errors.invalid(
-                    now.path(), GoStructFormat.of("ResourceClaimTemplateSpec", now.value()), "field is immutable");
+                    now.path(), GoStructFormat.format("ResourceClaimTemplateSpec", now.value()), "field is immutable");
         }
     }
 }

@@ -100,7 +100,7 @@ final class SliceDeviceRules {
                 .filter(kind -> attribute.get(kind).isPresent())
                 .count();
         if (values != 1) {
-            Object badValue = values == 0 ? "" : GoStructFormat.of("DeviceAttribute", attribute.value());
+            Object badValue = values == 0 ? "" : GoStructFormat.format("DeviceAttribute", attribute.value());
             fieldValidator.errors().invalid(attribute.path(), badValue, "exactly one value must be specified");
         }
     }

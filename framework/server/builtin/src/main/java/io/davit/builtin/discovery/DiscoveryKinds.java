@@ -13,14 +13,14 @@ public final class DiscoveryKinds {
                 BuiltInKind.of("v1", "Endpoints", "endpoints")
                         .namespaced()
                         .shortNames("ep")
-                        .columns(EndpointColumns::endpoints)
+                        .columns(EndpointColumns::forEndpoints)
                         .allowCreateOnUpdate()
                         .metadataChecks(2, 1, 2)
                         .deprecated("v1 Endpoints is deprecated in v1.33+; use discovery.k8s.io/v1 EndpointSlice")
                         .withStrategy(new EndpointsStrategy()),
                 BuiltInKind.of("discovery.k8s.io/v1", "EndpointSlice", "endpointslices")
                         .namespaced()
-                        .columns(EndpointColumns::endpointSlices)
+                        .columns(EndpointColumns::forEndpointSlices)
                         .metadataChecks(1, 1, 1)
                         .withStrategy(new EndpointSliceStrategy()));
     }

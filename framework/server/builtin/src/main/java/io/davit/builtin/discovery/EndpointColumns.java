@@ -13,14 +13,14 @@ final class EndpointColumns {
 
     private EndpointColumns() {}
 
-    static TablePrinter endpoints() {
+    static TablePrinter forEndpoints() {
         return TablePrinterBuilder.withNameColumn()
-                .text("Endpoints", "The first few addresses, with their ports.", EndpointColumns::addresses)
-                .age()
+                .textColumn("Endpoints", "The first few addresses, with their ports.", EndpointColumns::formatAddresses)
+                .ageColumn()
                 .build();
     }
 
-    private static String addresses(ObjectNode endpoints) {
+    private static String formatAddresses(ObjectNode endpoints) {
         JsonNode subsets = endpoints.path("subsets");
         List<String> all = new ArrayList<>();
         for (JsonNode subset : subsets) {
@@ -40,31 +40,31 @@ final class EndpointColumns {
         return host.contains(":") ? "[" + host + "]:" + port : host + ":" + port;
     }
 
-    static TablePrinter endpointSlices() {
+    static TablePrinter forEndpointSlices() {
         return TablePrinterBuilder.withNameColumn()
-                .text(
+                .textColumn(
                         "AddressType",
                         "The type of the addresses: IPv4, IPv6 or FQDN.",
                         s -> Cells.text(s, "addressType"))
-                .text("Ports", "The first few ports.", EndpointColumns::slicePorts)
-                .text("Endpoints", "The first few addresses.", EndpointColumns::sliceAddresses)
-                .age()
+                .textColumn("Ports", "The first few ports.", EndpointColumns::formatSlicePorts)
+                .textColumn("Endpoints", "The first few addresses.", EndpointColumns::formatSliceAddresses)
+                .ageColumn()
                 .build();
     }
 
-    private static String slicePorts(ObjectNode slice) {
+    private static String formatSlicePorts(ObjectNode slice) {
         List<String> all = new ArrayList<>();
-        slice.path("ports").forEach(port -> all.add(Cells.textOr(slicePort(port), port, "port")));
+        slice.path("ports").forEach(port -> all.add(Cells.textOr(formatSlicePort(port), port, "port")));
         return unsetIfEmpty(Cells.joinTruncated(all, 3, ","));
     }
 
-    private static String slicePort(JsonNode port) {
+    private static String formatSlicePort(JsonNode port) {
         return Cells.has(port, "name") ? Cells.text(port, "name") : "*";
     }
 
-    private static String sliceAddresses(ObjectNode slice) {
+    private static String formatSliceAddresses(ObjectNode slice) {
         List<String> all = new ArrayList<>();
-        slice.path("endpoints").forEach(each -> all.addAll(Cells.strings(each.path("addresses"))));
+        slice.path("endpoints").forEach(each -> all.addAll(Cells.toStrings(each.path("addresses"))));
         return unsetIfEmpty(Cells.joinTruncated(all, 3, ","));
     }
 

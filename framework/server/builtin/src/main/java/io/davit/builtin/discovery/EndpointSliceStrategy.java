@@ -70,7 +70,7 @@ final class EndpointSliceStrategy extends KindStrategy {
 
     @Override
     public void validate(ObjectNode object, FieldErrors errors) {
-        check(object, Set.of(), errors);
+        validateSlice(object, Set.of(), errors);
     }
 
     private static Set<String> addresses(ObjectNode object) {
@@ -83,9 +83,9 @@ final class EndpointSliceStrategy extends KindStrategy {
     }
 
     /**
-     * @param known addresses that are already stored, and are not revalidated
+     * @param oldAddresses addresses that are already stored, and are not revalidated
      */
-    private static void check(ObjectNode object, Set<String> known, FieldErrors errors) {
+    private static void validateSlice(ObjectNode object, Set<String> oldAddresses, FieldErrors errors) {
         Field slice = Field.of(object);
         FieldValidator fieldValidator = FieldValidator.into(errors);
         Field type = slice.get("addressType");
@@ -98,7 +98,7 @@ final class EndpointSliceStrategy extends KindStrategy {
             errors.tooMany(endpoints.path(), endpoints.size(), MAX_ENDPOINTS);
             return;
         }
-        endpoints.items().forEach(endpoint -> validateEndpoint(endpoint, type.text(), known, fieldValidator));
+        endpoints.items().forEach(endpoint -> validateEndpoint(endpoint, type.text(), oldAddresses, fieldValidator));
     }
 
     private static void validatePorts(Field ports, FieldValidator fieldValidator) {
@@ -123,7 +123,7 @@ final class EndpointSliceStrategy extends KindStrategy {
     }
 
     private static void validateEndpoint(
-            Field endpoint, String type, Set<String> known, FieldValidator fieldValidator) {
+            Field endpoint, String type, Set<String> oldAddresses, FieldValidator fieldValidator) {
         Field addresses = endpoint.get("addresses");
         if (addresses.size() == 0) {
             fieldValidator.required(addresses, "must contain at least 1 address");
@@ -131,7 +131,7 @@ final class EndpointSliceStrategy extends KindStrategy {
             fieldValidator.errors().tooMany(addresses.path(), addresses.size(), MAX_ADDRESSES);
         }
         addresses.items().stream()
-                .filter(address -> !known.contains(address.text()))
+                .filter(address -> !oldAddresses.contains(address.text()))
                 .forEach(address -> validateAddress(addresses, address, type, fieldValidator));
         if (endpoint.get("hostname").isPresent()) {
             fieldValidator.validateString(endpoint.get("hostname"), Names::dns1123Label);
@@ -200,7 +200,7 @@ final class EndpointSliceStrategy extends KindStrategy {
 
     @Override
     public void validateUpdate(ObjectNode object, ObjectNode old, FieldErrors errors) {
-        check(object, addresses(old), errors);
+        validateSlice(object, addresses(old), errors);
         FieldValidator.into(errors)
                 .validateImmutable(
                         Field.of(object).get("addressType"), Field.of(old).get("addressType"));

@@ -21,13 +21,13 @@ public final class EventConverter implements Converter {
 
     @Override
     public ObjectNode toStored(ObjectNode served) {
-        STORED_NAMES.forEach((other, stored) -> rename(served, other, stored));
+        STORED_NAMES.forEach((other, stored) -> renameField(served, other, stored));
         return served.put("apiVersion", "v1");
     }
 
     @Override
     public ObjectNode toServed(ObjectNode stored) {
-        STORED_NAMES.forEach((other, name) -> rename(stored, name, other));
+        STORED_NAMES.forEach((other, name) -> renameField(stored, name, other));
         for (String text : List.of("reportingController", "reportingInstance")) {
             if (Field.of(stored).get(text).isZero()) {
                 stored.remove(text);
@@ -36,7 +36,7 @@ public final class EventConverter implements Converter {
         return stored.put("apiVersion", "events.k8s.io/v1");
     }
 
-    private static void rename(ObjectNode event, String from, String to) {
+    private static void renameField(ObjectNode event, String from, String to) {
         JsonNode value = event.remove(from);
         if (value != null) {
             event.set(to, value);

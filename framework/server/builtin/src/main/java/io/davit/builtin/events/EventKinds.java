@@ -26,7 +26,7 @@ public final class EventKinds {
                                 "reportingComponent",
                                 "source:source.component=.reportingComponent",
                                 "type")
-                        .columns(EventColumns::events)
+                        .columns(EventColumns::forEvents)
                         .allowCreateOnUpdate()
                         .metadataChecks(1, 0, 0)
                         .metadataTiming(MetadataChecks.Timing.WHEN_VALID)
@@ -45,7 +45,7 @@ public final class EventKinds {
                                 "reason",
                                 "reportingController",
                                 "type")
-                        .columns(EventColumns::events)
+                        .columns(EventColumns::forEvents)
                         .allowCreateOnUpdate()
                         .metadataTiming(MetadataChecks.Timing.LAST)
                         .storedAs("v1", new EventConverter())

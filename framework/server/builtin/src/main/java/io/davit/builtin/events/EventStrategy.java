@@ -88,9 +88,9 @@ final class EventStrategy extends KindStrategy implements DeletionRules {
         }
         return switch (field) {
             case "involvedObject" ->
-                GoStructFormat.of("ObjectReference", value.isAbsent() ? Json.object() : value.value());
-            case "related" -> GoStructFormat.of("ObjectReference", value.object());
-            case "source" -> GoStructFormat.of("EventSource", value.isAbsent() ? Json.object() : value.value());
+                GoStructFormat.format("ObjectReference", value.isAbsent() ? Json.object() : value.value());
+            case "related" -> GoStructFormat.format("ObjectReference", value.object());
+            case "source" -> GoStructFormat.format("EventSource", value.isAbsent() ? Json.object() : value.value());
             default -> value.errorValue();
         };
     }

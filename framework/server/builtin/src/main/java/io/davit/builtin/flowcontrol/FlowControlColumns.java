@@ -18,22 +18,22 @@ final class FlowControlColumns {
 
     private FlowControlColumns() {}
 
-    static TablePrinter flowSchemas() {
+    static TablePrinter forFlowSchemas() {
         return TablePrinterBuilder.withNameColumn()
-                .text(
+                .textColumn(
                         "PriorityLevel",
                         "The priority level of matching requests.",
                         f -> Cells.text(f, "spec", "priorityLevelConfiguration", "name"))
-                .number(
+                .numberColumn(
                         "MatchingPrecedence",
                         "The matching order; lower values take precedence.",
                         f -> Cells.integer(f, "spec", "matchingPrecedence"))
-                .text(
+                .textColumn(
                         "DistinguisherMethod",
                         "How matching requests are divided into flows.",
                         f -> Cells.textOr(Cells.NONE, f, "spec", "distinguisherMethod", "type"))
-                .age()
-                .text("MissingPL", "Whether the referenced priority level is missing.", f -> {
+                .ageColumn()
+                .textColumn("MissingPL", "Whether the referenced priority level is missing.", f -> {
                     JsonNode dangling = Cells.condition(f, "Dangling");
                     return dangling == null ? "?" : Cells.text(dangling, "status");
                 })
@@ -41,9 +41,10 @@ final class FlowControlColumns {
                 .build();
     }
 
-    static TablePrinter priorityLevels() {
+    static TablePrinter forPriorityLevels() {
         return TablePrinterBuilder.withNameColumn()
-                .text("Type", "Whether the priority level is Limited or Exempt.", p -> Cells.text(p, "spec", "type"))
+                .textColumn(
+                        "Type", "Whether the priority level is Limited or Exempt.", p -> Cells.text(p, "spec", "type"))
                 .column(
                         "NominalConcurrencyShares",
                         "string",
@@ -63,7 +64,7 @@ final class FlowControlColumns {
                         "",
                         "The maximum number of requests in a queue.",
                         (p, now) -> orNone(queuing(p, "queueLengthLimit")))
-                .age()
+                .ageColumn()
                 .build();
     }
 

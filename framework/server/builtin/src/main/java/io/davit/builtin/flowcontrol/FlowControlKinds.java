@@ -12,7 +12,7 @@ public final class FlowControlKinds {
         return List.of(
                 BuiltInKind.of("flowcontrol.apiserver.k8s.io/v1", "FlowSchema", "flowschemas")
                         .subresource("status")
-                        .columns(FlowControlColumns::flowSchemas)
+                        .columns(FlowControlColumns::forFlowSchemas)
                         .metadataChecks(1, 1, 1)
                         .withStrategy(new FlowSchemaStrategy()),
                 BuiltInKind.of(
@@ -20,7 +20,7 @@ public final class FlowControlKinds {
                                 "PriorityLevelConfiguration",
                                 "prioritylevelconfigurations")
                         .subresource("status")
-                        .columns(FlowControlColumns::priorityLevels)
+                        .columns(FlowControlColumns::forPriorityLevels)
                         .metadataChecks(1, 1, 1)
                         .withStrategy(new PriorityLevelStrategy()));
     }

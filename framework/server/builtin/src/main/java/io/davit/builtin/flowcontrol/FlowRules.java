@@ -47,7 +47,7 @@ final class FlowRules {
         if (!fieldValidator.validateOneOf(subject.get("kind"), "Group", "ServiceAccount", "User")) {
             return;
         }
-        String kindField = lower(kind);
+        String kindField = lowerFirst(kind);
         if (subject.get(kindField).isAbsent()) {
             fieldValidator.required(
                     subject.get(kindField), kindField + " is required when subject kind is '" + kind + "'");
@@ -55,15 +55,15 @@ final class FlowRules {
             validateSubjectName(subject.get(kindField), kind, fieldValidator);
         }
         for (String other : List.of("ServiceAccount", "User", "Group")) {
-            Field field = subject.get(lower(other));
+            Field field = subject.get(lowerFirst(other));
             if (!other.equals(kind) && field.isPresent()) {
                 fieldValidator.forbidden(
-                        field, lower(other) + " is forbidden when subject kind is not '" + other + "'");
+                        field, lowerFirst(other) + " is forbidden when subject kind is not '" + other + "'");
             }
         }
     }
 
-    private static String lower(String kind) {
+    private static String lowerFirst(String kind) {
         return kind.substring(0, 1).toLowerCase(Locale.ROOT) + kind.substring(1);
     }
 

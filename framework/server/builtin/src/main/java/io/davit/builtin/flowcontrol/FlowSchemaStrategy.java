@@ -35,7 +35,7 @@ final class FlowSchemaStrategy extends KindStrategy {
                 && !List.of("ByNamespace", "ByUser").contains(method.get("type").text())) {
             errors.notSupported(
                     method.get("type").path(),
-                    GoStructFormat.of("FlowDistinguisherMethod", method.value()),
+                    GoStructFormat.format("FlowDistinguisherMethod", method.value()),
                     List.of("ByNamespace", "ByUser"));
         }
         Field level = spec.get("priorityLevelConfiguration", "name");

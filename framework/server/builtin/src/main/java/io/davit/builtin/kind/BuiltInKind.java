@@ -56,8 +56,9 @@ public record BuiltInKind(
         private KindBuilder(GroupVersionKind kind, String resource) {
             this.kind = kind;
             this.storageVersion = kind.groupVersion().resource(resource);
-            this.definition =
-                    ResourceDefinition.builder(kind, resource).verbs(VERBS).schema(() -> BuiltInSchemas.of(kind));
+            this.definition = ResourceDefinition.builder(kind, resource)
+                    .verbs(VERBS)
+                    .schema(() -> BuiltInSchemas.schemaFor(kind));
         }
 
         /**
@@ -150,8 +151,8 @@ public record BuiltInKind(
         }
 
         /** Sets how many times an update's metadata is validated. See {@link MetadataChecks}. */
-        public KindBuilder metadataChecks(int changes, int wholes, int finalizers) {
-            checks = new MetadataChecks(checks.timing(), changes, wholes, finalizers);
+        public KindBuilder metadataChecks(int changes, int fullChecks, int finalizers) {
+            checks = new MetadataChecks(checks.timing(), changes, fullChecks, finalizers);
             return this;
         }
 
@@ -163,9 +164,9 @@ public record BuiltInKind(
         }
 
         /** Stores the objects in another version or group, under the same resource name. */
-        public KindBuilder storedAs(String apiVersion, Converter between) {
+        public KindBuilder storedAs(String apiVersion, Converter versionConverter) {
             storageVersion = GroupVersion.parse(apiVersion).resource(storageVersion.resource());
-            converter = between;
+            converter = versionConverter;
             return storageVersionHashOf(apiVersion);
         }
 

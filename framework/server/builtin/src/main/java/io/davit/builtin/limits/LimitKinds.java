@@ -20,7 +20,7 @@ public final class LimitKinds {
                         .namespaced()
                         .shortNames("quota")
                         .subresource("status")
-                        .columns(QuotaColumns::quotas)
+                        .columns(QuotaColumns::forQuotas)
                         .returnsDeletedObject()
                         .withStrategy(new ResourceQuotaStrategy()));
     }

@@ -92,9 +92,9 @@ final class LimitRules {
         }
     }
 
-    private void validateNotGreater(Field small, Field big, Field at, Field badValue, String message) {
-        if (small.isPresent() && big.isPresent() && small.quantity().compareTo(big.quantity()) > 0) {
-            reportInvalid(at, badValue, message.formatted(small.quantity(), big.quantity()));
+    private void validateNotGreater(Field lower, Field upper, Field at, Field badValue, String message) {
+        if (lower.isPresent() && upper.isPresent() && lower.quantity().compareTo(upper.quantity()) > 0) {
+            reportInvalid(at, badValue, message.formatted(lower.quantity(), upper.quantity()));
         }
     }
 

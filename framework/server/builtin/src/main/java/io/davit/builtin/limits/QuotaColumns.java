@@ -13,15 +13,16 @@ final class QuotaColumns {
 
     private QuotaColumns() {}
 
-    static TablePrinter quotas() {
+    static TablePrinter forQuotas() {
         return TablePrinterBuilder.withNameColumn()
-                .text("Request", "The used and allowed amounts of requests and objects.", q -> used(q, false))
-                .text("Limit", "The used and allowed amounts of limits.", q -> used(q, true))
-                .age()
+                .textColumn(
+                        "Request", "The used and allowed amounts of requests and objects.", q -> formatUsage(q, false))
+                .textColumn("Limit", "The used and allowed amounts of limits.", q -> formatUsage(q, true))
+                .ageColumn()
                 .build();
     }
 
-    private static String used(ObjectNode quota, boolean limits) {
+    private static String formatUsage(ObjectNode quota, boolean limits) {
         List<String> all = new ArrayList<>();
         TreeSet<String> names = new TreeSet<>();
         Cells.at(quota, "status", "hard").propertyNames().forEach(names::add);

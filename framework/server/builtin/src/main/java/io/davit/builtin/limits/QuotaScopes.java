@@ -65,7 +65,7 @@ final class QuotaScopes {
                             .errors()
                             .invalid(
                                     expressions.path(),
-                                    GoStructFormat.of("ScopeSelector", selector.value()),
+                                    GoStructFormat.format("ScopeSelector", selector.value()),
                                     UNSUPPORTED_SCOPE_MESSAGE));
             validateOperator(expression, expressions.path(), fieldValidator);
         }
@@ -77,7 +77,7 @@ final class QuotaScopes {
                         .errors()
                         .invalid(
                                 expressions.path(),
-                                GoStructFormat.of("ScopeSelector", selector.value()),
+                                GoStructFormat.format("ScopeSelector", selector.value()),
                                 "conflicting scopes"));
     }
 

@@ -9,13 +9,13 @@ final class NamespaceColumns {
 
     private NamespaceColumns() {}
 
-    static TablePrinter namespaces() {
+    static TablePrinter forNamespaces() {
         return TablePrinterBuilder.withNameColumn()
-                .text(
+                .textColumn(
                         "Status",
                         "The phase of the namespace: Active or Terminating.",
                         n -> Cells.text(n, "status", "phase"))
-                .age()
+                .ageColumn()
                 .build();
     }
 }

@@ -17,7 +17,7 @@ public final class NamespaceKinds {
                         .subresource("finalize", "v1", "Namespace", "update")
                         .subresource("status")
                         .selectableFields("status.phase")
-                        .columns(NamespaceColumns::namespaces)
+                        .columns(NamespaceColumns::forNamespaces)
                         .returnsDeletedObject()
                         .documentsDeleteAsStatus()
                         .metadataChecks(2, 1, 2)

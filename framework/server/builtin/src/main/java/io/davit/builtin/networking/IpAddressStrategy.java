@@ -39,7 +39,7 @@ final class IpAddressStrategy extends KindStrategy {
         Field now = Field.of(object).get("spec", "parentRef");
         if (!now.semanticallyEquals(Field.of(old).get("spec", "parentRef"))) {
             validate(object, errors);
-            Object badValue = now.isAbsent() ? null : GoStructFormat.of("ParentReference", now.value());
+            Object badValue = now.isAbsent() ? null : GoStructFormat.format("ParentReference", now.value());
             errors.invalid(now.path(), badValue, "field is immutable");
         }
     }

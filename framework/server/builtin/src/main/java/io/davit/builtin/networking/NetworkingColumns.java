@@ -19,24 +19,24 @@ final class NetworkingColumns {
 
     private NetworkingColumns() {}
 
-    static TablePrinter ingresses() {
+    static TablePrinter forIngresses() {
         return TablePrinterBuilder.withNameColumn()
-                .text(
+                .textColumn(
                         "Class",
                         "The name of the IngressClass.",
                         i -> Cells.textOr(Cells.NONE, i, "spec", "ingressClassName"))
-                .text("Hosts", "The first few hosts in the rules.", NetworkingColumns::hosts)
-                .text("Address", "The addresses of the load balancer.", ServiceColumns::loadBalancer)
-                .text(
+                .textColumn("Hosts", "The first few hosts in the rules.", NetworkingColumns::formatHosts)
+                .textColumn("Address", "The addresses of the load balancer.", ServiceColumns::formatLoadBalancer)
+                .textColumn(
                         "Ports",
                         "The ports: 80, and 443 if TLS is configured.",
                         i -> Cells.at(i, "spec", "tls").isEmpty() ? "80" : "80, 443")
-                .age()
+                .ageColumn()
                 .build();
     }
 
     /** Returns the first three hosts, or {@code *} if no rule has a host. */
-    private static String hosts(ObjectNode ingress) {
+    private static String formatHosts(ObjectNode ingress) {
         JsonNode rules = Cells.at(ingress, "spec", "rules");
         List<String> cells = new ArrayList<>();
         boolean more = false;
@@ -50,21 +50,21 @@ final class NetworkingColumns {
         return more ? joined + " + " + (rules.size() - 3) + " more..." : joined;
     }
 
-    static TablePrinter ingressClasses() {
+    static TablePrinter forIngressClasses() {
         return TablePrinterBuilder.withNameColumn()
-                .text(
+                .textColumn(
                         "Controller",
                         "The controller that implements the class.",
                         c -> Cells.text(c, "spec", "controller"))
-                .text(
+                .textColumn(
                         "Parameters",
                         "The resource with additional configuration for the controller.",
-                        NetworkingColumns::parameters)
-                .age()
+                        NetworkingColumns::formatParameters)
+                .ageColumn()
                 .build();
     }
 
-    private static String parameters(ObjectNode ingressClass) {
+    private static String formatParameters(ObjectNode ingressClass) {
         JsonNode parameters = Cells.at(ingressClass, "spec", "parameters");
         if (!parameters.isObject()) {
             return Cells.NONE;
@@ -73,35 +73,36 @@ final class NetworkingColumns {
         return Cells.text(parameters, "kind") + group + "/" + Cells.text(parameters, "name");
     }
 
-    static TablePrinter networkPolicies() {
+    static TablePrinter forNetworkPolicies() {
         return TablePrinterBuilder.withNameColumn()
-                .text(
+                .textColumn(
                         "Pod-Selector",
                         "The label selector for the pods to which the policy applies.",
                         p -> Selectors.formatOrNone(Cells.at(p, "spec", "podSelector")))
-                .age()
+                .ageColumn()
                 .build();
     }
 
-    static TablePrinter serviceCidrs() {
+    static TablePrinter forServiceCidrs() {
         return TablePrinterBuilder.withNameColumn()
-                .text(
+                .textColumn(
                         "CIDRs",
                         "The ranges from which cluster IPs are allocated.",
                         c -> Cells.join(Cells.at(c, "spec", "cidrs")))
-                .age()
+                .ageColumn()
                 .build();
     }
 
     /** Includes an age cell without a column definition, as kube-apiserver does. */
-    static TablePrinter ipAddresses() {
+    static TablePrinter forIpAddresses() {
         return TablePrinterBuilder.withNameColumn()
-                .text("ParentRef", "The object to which the address is allocated.", NetworkingColumns::parent)
+                .textColumn(
+                        "ParentRef", "The object to which the address is allocated.", NetworkingColumns::formatParent)
                 .extraCell((a, now) -> StringNode.valueOf(Ages.ageOf(a, now)))
                 .build();
     }
 
-    private static String parent(ObjectNode address) {
+    private static String formatParent(ObjectNode address) {
         JsonNode parent = Cells.at(address, "spec", "parentRef");
         if (!parent.isObject()) {
             return Cells.NONE;

@@ -11,28 +11,28 @@ public final class NetworkingKinds {
     public static List<BuiltInKind> all() {
         return List.of(
                 BuiltInKind.of("networking.k8s.io/v1", "IngressClass", "ingressclasses")
-                        .columns(NetworkingColumns::ingressClasses)
+                        .columns(NetworkingColumns::forIngressClasses)
                         .metadataChecks(2, 1, 2)
                         .withStrategy(new IngressClassStrategy()),
                 BuiltInKind.of("networking.k8s.io/v1", "Ingress", "ingresses")
                         .namespaced()
                         .shortNames("ing")
                         .subresource("status")
-                        .columns(NetworkingColumns::ingresses)
+                        .columns(NetworkingColumns::forIngresses)
                         .metadataChecks(2, 1, 2)
                         .withStrategy(new IngressStrategy()),
                 BuiltInKind.of("networking.k8s.io/v1", "IPAddress", "ipaddresses")
                         .shortNames("ip")
-                        .columns(NetworkingColumns::ipAddresses)
+                        .columns(NetworkingColumns::forIpAddresses)
                         .withStrategy(new IpAddressStrategy()),
                 BuiltInKind.of("networking.k8s.io/v1", "NetworkPolicy", "networkpolicies")
                         .namespaced()
                         .shortNames("netpol")
-                        .columns(NetworkingColumns::networkPolicies)
+                        .columns(NetworkingColumns::forNetworkPolicies)
                         .withStrategy(new NetworkPolicyStrategy()),
                 BuiltInKind.of("networking.k8s.io/v1", "ServiceCIDR", "servicecidrs")
                         .subresource("status")
-                        .columns(NetworkingColumns::serviceCidrs)
+                        .columns(NetworkingColumns::forServiceCidrs)
                         .withStrategy(new ServiceCidrStrategy()));
     }
 }

@@ -30,7 +30,7 @@ final class ServiceCidrStrategy extends KindStrategy {
         if (blocks.size() > 2) {
             errors.invalid(
                     blocks.path(),
-                    GoStructFormat.of(
+                    GoStructFormat.format(
                             "ServiceCIDRSpec", Field.of(object).get("spec").value()),
                     "may only hold up to 2 values");
             return;

@@ -15,34 +15,35 @@ final class NodeColumns {
 
     private NodeColumns() {}
 
-    static TablePrinter nodes() {
+    static TablePrinter forNodes() {
         return TablePrinterBuilder.withNameColumn()
-                .text("Status", "Whether the node is ready for pods.", NodeColumns::nodeStatus)
-                .text("Roles", "The roles of the node.", NodeColumns::roles)
-                .age()
-                .text("Version", "The kubelet version.", n -> Cells.text(n, "status", "nodeInfo", "kubeletVersion"))
-                .wide()
-                .text("Internal-IP", "The node's first internal IP address.", n -> address(n, "InternalIP"))
-                .text("External-IP", "The node's first external IP address.", n -> address(n, "ExternalIP"))
-                .text(
+                .textColumn("Status", "Whether the node is ready for pods.", NodeColumns::formatNodeStatus)
+                .textColumn("Roles", "The roles of the node.", NodeColumns::formatRoles)
+                .ageColumn()
+                .textColumn(
+                        "Version", "The kubelet version.", n -> Cells.text(n, "status", "nodeInfo", "kubeletVersion"))
+                .beginWideColumns()
+                .textColumn("Internal-IP", "The node's first internal IP address.", n -> formatAddress(n, "InternalIP"))
+                .textColumn("External-IP", "The node's first external IP address.", n -> formatAddress(n, "ExternalIP"))
+                .textColumn(
                         "OS-Image",
                         "The operating system image.",
                         n -> Cells.textOr(Ages.UNKNOWN, n, "status", "nodeInfo", "osImage"))
-                .text("Kernel-Version", "The kernel version and architecture.", NodeColumns::kernel)
-                .text(
+                .textColumn("Kernel-Version", "The kernel version and architecture.", NodeColumns::formatKernel)
+                .textColumn(
                         "Container-Runtime",
                         "The container runtime and its version.",
                         n -> Cells.textOr(Ages.UNKNOWN, n, "status", "nodeInfo", "containerRuntimeVersion"))
                 .build();
     }
 
-    private static String nodeStatus(ObjectNode node) {
+    private static String formatNodeStatus(ObjectNode node) {
         String ready =
                 Cells.condition(node, "Ready") == null ? "Unknown" : Cells.isTrue(node, "Ready") ? "Ready" : "NotReady";
         return Cells.flag(node, "spec", "unschedulable") ? ready + ",SchedulingDisabled" : ready;
     }
 
-    private static String roles(ObjectNode node) {
+    private static String formatRoles(ObjectNode node) {
         TreeSet<String> roles = new TreeSet<>();
         Cells.at(node, "metadata", "labels").properties().forEach(label -> {
             if (label.getKey().startsWith(ROLE_LABEL_PREFIX)) {
@@ -55,7 +56,7 @@ final class NodeColumns {
         return roles.isEmpty() ? Cells.NONE : String.join(",", roles);
     }
 
-    private static String address(ObjectNode node, String type) {
+    private static String formatAddress(ObjectNode node, String type) {
         for (JsonNode each : Cells.at(node, "status", "addresses")) {
             if (Cells.text(each, "type").equals(type)) {
                 return Cells.text(each, "address");
@@ -64,7 +65,7 @@ final class NodeColumns {
         return Cells.NONE;
     }
 
-    private static String kernel(ObjectNode node) {
+    private static String formatKernel(ObjectNode node) {
         String version = Cells.text(node, "status", "nodeInfo", "kernelVersion");
         String architecture = Cells.text(node, "status", "nodeInfo", "architecture");
         if (version.isEmpty()) {
@@ -73,10 +74,11 @@ final class NodeColumns {
         return architecture.isEmpty() ? version : version + " (" + architecture + ")";
     }
 
-    static TablePrinter runtimeClasses() {
+    static TablePrinter forRuntimeClasses() {
         return TablePrinterBuilder.withNameColumn()
-                .text("Handler", "The name of the handler in the container runtime.", r -> Cells.text(r, "handler"))
-                .age()
+                .textColumn(
+                        "Handler", "The name of the handler in the container runtime.", r -> Cells.text(r, "handler"))
+                .ageColumn()
                 .build();
     }
 }

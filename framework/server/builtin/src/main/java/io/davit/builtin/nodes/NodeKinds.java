@@ -15,11 +15,11 @@ public final class NodeKinds {
                         .subresource("proxy", "v1", "NodeProxyOptions", "create", "delete", "get", "patch", "update")
                         .subresource("status")
                         .selectableFields("spec.unschedulable=false")
-                        .columns(NodeColumns::nodes)
+                        .columns(NodeColumns::forNodes)
                         .metadataChecks(2, 1, 2)
                         .withStrategy(new NodeStrategy()),
                 BuiltInKind.of("node.k8s.io/v1", "RuntimeClass", "runtimeclasses")
-                        .columns(NodeColumns::runtimeClasses)
+                        .columns(NodeColumns::forRuntimeClasses)
                         .requiresResourceVersion()
                         .metadataChecks(2, 1, 0)
                         .withStrategy(new RuntimeClassStrategy()));

@@ -143,7 +143,7 @@ final class NodeStrategy extends KindStrategy {
         Set<JsonNode> seen = new HashSet<>();
         for (Field address : addresses.items()) {
             if (!seen.add(address.value())) {
-                errors.duplicate(address.path(), GoStructFormat.of("NodeAddress", address.value()));
+                errors.duplicate(address.path(), GoStructFormat.format("NodeAddress", address.value()));
             }
         }
     }

@@ -40,7 +40,7 @@ final class RuntimeClassStrategy extends KindStrategy {
         for (int i = 1; i < all.size(); i++) {
             Field each = all.get(i);
             if (all.subList(0, i).stream().anyMatch(each::semanticallyEquals)) {
-                errors.duplicate(each.path(), GoStructFormat.of("Toleration", each.value()));
+                errors.duplicate(each.path(), GoStructFormat.format("Toleration", each.value()));
             }
         }
     }

@@ -46,7 +46,7 @@ final class TaintRules {
 
     private static void validateDuplicate(FieldPath path, Field taint, FieldValidator fieldValidator) {
         FieldErrors one = new FieldErrors();
-        one.duplicate(path, GoStructFormat.of("Taint", taint.value()));
+        one.duplicate(path, GoStructFormat.format("Taint", taint.value()));
         Cause cause = one.causes().getFirst();
         fieldValidator
                 .errors()

@@ -21,7 +21,7 @@ final class AppArmor {
     private AppArmor() {}
 
     /** Converts an annotation value to the equivalent field; returns null if the value is invalid. */
-    static @Nullable ObjectNode profile(String annotation) {
+    static @Nullable ObjectNode toProfile(String annotation) {
         return switch (annotation) {
             case "unconfined" -> Json.object().put("type", "Unconfined");
             case "runtime/default" -> Json.object().put("type", "RuntimeDefault");
@@ -50,7 +50,7 @@ final class AppArmor {
         for (ObjectNode container : containers(spec)) {
             Field annotation = annotations.key(
                     PodAnnotationRules.APP_ARMOR + container.path("name").asString(""));
-            ObjectNode profile = annotation.isAbsent() ? null : profile(annotation.text());
+            ObjectNode profile = annotation.isAbsent() ? null : toProfile(annotation.text());
             if (profile != null
                     && !container.path("securityContext").has(FIELD)
                     && !SemanticEquality.equal(
@@ -67,7 +67,7 @@ final class AppArmor {
     }
 
     /** Warns about annotations that will be converted to fields, and about those that cannot be. */
-    static void warn(Field pod, Consumer<String> warn) {
+    static void addWarnings(Field pod, Consumer<String> warn) {
         Field spec = pod.get("spec");
         if (spec.get("os").get("name").hasValue("windows")) {
             return;
@@ -80,7 +80,7 @@ final class AppArmor {
                     || container.get("securityContext").get(FIELD).isPresent()) {
                 continue;
             }
-            ObjectNode profile = profile(annotation.text());
+            ObjectNode profile = toProfile(annotation.text());
             Field ofPod = spec.get("securityContext").get(FIELD);
             if (profile == null || !SemanticEquality.equal(profile, ofPod.object())) {
                 warn.accept(annotation.path() + DEPRECATION_WARNING);

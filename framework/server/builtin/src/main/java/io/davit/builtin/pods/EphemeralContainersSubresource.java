@@ -17,7 +17,7 @@ record EphemeralContainersSubresource() implements PodSubresourceStrategy.PodSub
     @Override
     public void prepare(ObjectNode pod, ObjectNode old) {
         JsonNode containers = pod.path("spec").get("ephemeralContainers");
-        PodSubresourceStrategy.restore(pod, old);
+        PodSubresourceStrategy.resetToOldPod(pod, old);
         ObjectNode spec = Defaulting.ensureObject(pod, "spec");
         if (containers == null || containers.isNull()) {
             spec.remove("ephemeralContainers");

@@ -22,42 +22,42 @@ final class PodColumns {
 
     private PodColumns() {}
 
-    static TablePrinter pods() {
+    static TablePrinter forPods() {
         return TablePrinterBuilder.withNameColumn()
-                .text("Ready", "The number of ready containers and of all containers.", pod -> {
+                .textColumn("Ready", "The number of ready containers and of all containers.", pod -> {
                     State state = State.of(pod);
-                    return state.ready + "/" + state.containers;
+                    return state.readyContainers + "/" + state.totalContainers;
                 })
-                .text("Status", "The aggregate status of the pod's containers.", pod -> State.of(pod).status)
+                .textColumn("Status", "The aggregate status of the pod's containers.", pod -> State.of(pod).status)
                 .timeColumn(
                         "Restarts",
                         "The number of container restarts and the time since the last one.",
                         (pod, now) -> State.of(pod).restarts(now))
-                .age()
-                .wide()
-                .text("IP", "The IP address of the pod.", PodColumns::address)
-                .text(
+                .ageColumn()
+                .beginWideColumns()
+                .textColumn("IP", "The IP address of the pod.", PodColumns::formatAddress)
+                .textColumn(
                         "Node",
                         "The node that the pod is bound to.",
                         pod -> Cells.textOr(Cells.NONE, pod, "spec", "nodeName"))
-                .text(
+                .textColumn(
                         "Nominated Node",
                         "The node on which pods are being preempted for this pod.",
                         pod -> Cells.textOr(Cells.NONE, pod, "status", "nominatedNodeName"))
-                .text(
+                .textColumn(
                         "Readiness Gates",
                         "The number of satisfied readiness gates and of all gates.",
-                        PodColumns::readinessGates)
+                        PodColumns::formatReadinessGates)
                 .conditions(PodColumns::conditions)
                 .build();
     }
 
-    private static String address(ObjectNode pod) {
+    private static String formatAddress(ObjectNode pod) {
         String first = Cells.text(Cells.at(pod, "status", "podIPs").path(0), "ip");
         return first.isEmpty() ? Cells.textOr(Cells.NONE, pod, "status", "podIP") : first;
     }
 
-    private static String readinessGates(ObjectNode pod) {
+    private static String formatReadinessGates(ObjectNode pod) {
         JsonNode gates = Cells.at(pod, "spec", "readinessGates");
         long passed = 0;
         for (JsonNode gate : gates) {
@@ -91,8 +91,8 @@ final class PodColumns {
         private final ObjectNode pod;
         private final Set<String> sidecars = new HashSet<>();
         private String status;
-        private long containers;
-        private long ready;
+        private long totalContainers;
+        private long readyContainers;
         private long restarts;
         private String lastRestart = "";
         private long sidecarRestarts;
@@ -110,7 +110,7 @@ final class PodColumns {
             if (!initializing || Cells.isTrue(pod, "Initialized")) {
                 state.scanContainers();
             }
-            state.finish();
+            state.applyTerminatingStatus();
             return state;
         }
 
@@ -133,11 +133,11 @@ final class PodColumns {
         /** Processes the init containers, and returns whether one has not finished. */
         private boolean scanInitContainers() {
             JsonNode specs = Cells.at(pod, "spec", "initContainers");
-            containers = Cells.at(pod, "spec", "containers").size();
+            totalContainers = Cells.at(pod, "spec", "containers").size();
             for (JsonNode spec : specs) {
                 if (Cells.text(spec, "restartPolicy").equals("Always")) {
                     sidecars.add(Cells.text(spec, "name"));
-                    containers++;
+                    totalContainers++;
                 }
             }
             int index = 0;
@@ -151,7 +151,7 @@ final class PodColumns {
                     status = "Init:" + initStatus(container, index + "/" + specs.size());
                     return true;
                 }
-                ready += !done && Cells.flag(container, "ready") ? 1 : 0;
+                readyContainers += !done && Cells.flag(container, "ready") ? 1 : 0;
                 index++;
             }
             return false;
@@ -161,10 +161,10 @@ final class PodColumns {
             long count = Cells.integer(container, "restartCount");
             String finishedAt = Cells.text(container, "lastState", "terminated", "finishedAt");
             restarts += count;
-            lastRestart = latest(lastRestart, finishedAt);
+            lastRestart = laterTimestamp(lastRestart, finishedAt);
             if (sidecar) {
                 sidecarRestarts += count;
-                lastSidecarRestart = latest(lastSidecarRestart, finishedAt);
+                lastSidecarRestart = laterTimestamp(lastSidecarRestart, finishedAt);
             }
         }
 
@@ -204,7 +204,7 @@ final class PodColumns {
                 } else if (Cells.flag(container, "ready")
                         && state.path("running").isObject()) {
                     running = true;
-                    ready++;
+                    readyContainers++;
                 }
             }
             if (running && status.equals("Completed")) {
@@ -212,7 +212,7 @@ final class PodColumns {
             }
         }
 
-        private void finish() {
+        private void applyTerminatingStatus() {
             String phase = Cells.text(pod, "status", "phase");
             if (!Cells.isTerminating(pod)) {
                 return;
@@ -224,7 +224,7 @@ final class PodColumns {
             }
         }
 
-        private static String latest(String one, String other) {
+        private static String laterTimestamp(String one, String other) {
             Instant first = Ages.parseInstant(one);
             Instant second = Ages.parseInstant(other);
             return second != null && (first == null || first.isBefore(second)) ? other : one;

@@ -40,13 +40,13 @@ public final class PodKinds {
                                 "status.podIP",
                                 "status.podIPs",
                                 "status.nominatedNodeName")
-                        .columns(PodColumns::pods)
+                        .columns(PodColumns::forPods)
                         .returnsDeletedObject()
                         .metadataChecks(2, 1, 2)
                         .withStrategy(new PodStrategy(Clock.systemUTC())),
                 BuiltInKind.of("v1", "PodTemplate", "podtemplates")
                         .namespaced()
-                        .columns(PodTemplateColumns::podTemplates)
+                        .columns(PodTemplateColumns::forPodTemplates)
                         .returnsDeletedObject()
                         .withStrategy(new PodTemplateStrategy()));
     }

@@ -42,9 +42,9 @@ final class PodResizeRules {
     static void check(Field spec, Field oldPod, FieldValidator fieldValidator) {
         Field old = oldPod.get("spec");
         String before = oldPod.get("status").get("qosClass").text();
-        String retained = before.isEmpty() ? QosClass.of(old) : before;
+        String retained = before.isEmpty() ? QosClass.compute(old) : before;
         // The stored class may have been computed by an earlier release.
-        if (!retained.equals(QosClass.of(spec)) && !QosClass.of(old).equals(QosClass.of(spec))) {
+        if (!retained.equals(QosClass.compute(spec)) && !QosClass.compute(old).equals(QosClass.compute(spec))) {
             fieldValidator
                     .errors()
                     .invalid(spec.path(), retained, "Pod QOS Class may not change as a result of resizing");
@@ -115,8 +115,9 @@ final class PodResizeRules {
         }
     }
 
-    private static boolean hasRemovedEntries(Field now, Field before) {
-        return before.entries().stream().anyMatch(entry -> now.get(entry.key()).isAbsent());
+    private static boolean hasRemovedEntries(Field updated, Field before) {
+        return before.entries().stream()
+                .anyMatch(entry -> updated.get(entry.key()).isAbsent());
     }
 
     private static void validateOnlyCpuAndMemory(Field spec, Field old, FieldValidator fieldValidator) {
@@ -138,8 +139,8 @@ final class PodResizeRules {
     }
 
     private static boolean equalExceptResources(Field spec, Field old) {
-        ObjectNode now = copy(spec);
-        ObjectNode before = copy(old);
+        ObjectNode now = copyOrEmpty(spec);
+        ObjectNode before = copyOrEmpty(old);
         for (String list : List.of("containers", "initContainers")) {
             now.remove(list);
             before.remove(list);
@@ -149,7 +150,7 @@ final class PodResizeRules {
 
     /** Returns the container with its CPU and memory reset to the old values. */
     private static ObjectNode withOldResources(Field container, Field old) {
-        ObjectNode copy = copy(container);
+        ObjectNode copy = copyOrEmpty(container);
         ObjectNode resources = Defaulting.ensureObject(copy, "resources");
         for (String list : REQUESTS_AND_LIMITS) {
             JsonNode before = old.get("resources").get(list).value();
@@ -173,7 +174,7 @@ final class PodResizeRules {
         return copy;
     }
 
-    private static ObjectNode copy(Field field) {
+    private static ObjectNode copyOrEmpty(Field field) {
         ObjectNode object = field.object();
         return object == null ? Json.object() : object.deepCopy();
     }

@@ -21,22 +21,22 @@ final class PodResources {
     /** Aggregates either {@code requests} or {@code limits}, like {@link #aggregateRequests}. */
     static Map<String, Quantity> aggregate(Field spec, String side) {
         Map<String, Quantity> running = new TreeMap<>();
-        spec.get("containers").items().forEach(container -> add(running, quantities(container, side)));
+        spec.get("containers").items().forEach(container -> addResourceList(running, quantities(container, side)));
         Map<String, Quantity> sidecars = new TreeMap<>();
         Map<String, Quantity> starting = new TreeMap<>();
         for (Field container : spec.get("initContainers").items()) {
             Map<String, Quantity> containerAmounts = quantities(container, side);
             if (container.get("restartPolicy").hasValue("Always")) {
-                add(running, containerAmounts);
-                add(sidecars, containerAmounts);
-                max(starting, sidecars);
+                addResourceList(running, containerAmounts);
+                addResourceList(sidecars, containerAmounts);
+                maxResourceList(starting, sidecars);
             } else {
                 Map<String, Quantity> with = new TreeMap<>(containerAmounts);
-                add(with, sidecars);
-                max(starting, with);
+                addResourceList(with, sidecars);
+                maxResourceList(starting, with);
             }
         }
-        max(running, starting);
+        maxResourceList(running, starting);
         return running;
     }
 
@@ -50,11 +50,11 @@ final class PodResources {
         return all;
     }
 
-    private static void add(Map<String, Quantity> to, Map<String, Quantity> more) {
+    private static void addResourceList(Map<String, Quantity> to, Map<String, Quantity> more) {
         more.forEach((name, quantity) -> to.merge(name, quantity, Quantity::plus));
     }
 
-    private static void max(Map<String, Quantity> to, Map<String, Quantity> other) {
+    private static void maxResourceList(Map<String, Quantity> to, Map<String, Quantity> other) {
         other.forEach((name, quantity) -> to.merge(name, quantity, Quantity::max));
     }
 }

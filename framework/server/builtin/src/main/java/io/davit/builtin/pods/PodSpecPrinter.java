@@ -16,13 +16,13 @@ public final class PodSpecPrinter {
     private PodSpecPrinter() {}
 
     public static JsonNode formatSpec(JsonNode spec) {
-        return GoStructFormat.of("PodSpec", toInternalLayout(spec));
+        return GoStructFormat.format("PodSpec", toInternalLayout(spec));
     }
 
     public static JsonNode formatTemplate(JsonNode template) {
         ObjectNode copy = template instanceof ObjectNode object ? object.deepCopy() : Json.object();
         copy.set("spec", toInternalLayout(copy.path("spec")));
-        return GoStructFormat.of("PodTemplateSpec", copy);
+        return GoStructFormat.format("PodTemplateSpec", copy);
     }
 
     /** Returns a line-by-line diff of two specs. */

@@ -124,7 +124,7 @@ final class PodSpecRules {
                         .errors()
                         .invalid(
                                 claim.path(),
-                                GoStructFormat.of("PodResourceClaim", claim.value()),
+                                GoStructFormat.format("PodResourceClaim", claim.value()),
                                 "at most one of `resourceClaimName` or `resourceClaimTemplateName` may be specified");
             }
             if (claimName.isAbsent() && template.isAbsent()) {
@@ -132,7 +132,7 @@ final class PodSpecRules {
                         .errors()
                         .invalid(
                                 claim.path(),
-                                GoStructFormat.of("PodResourceClaim", claim.value()),
+                                GoStructFormat.format("PodResourceClaim", claim.value()),
                                 "must specify one of: `resourceClaimName`, `resourceClaimTemplateName`");
             }
             if (claimName.isPresent()) {

@@ -39,7 +39,7 @@ final class PodStrategy extends KindStrategy implements DeletionRules, EarlyWarn
         Field spec = Field.of(pod).get("spec");
         String quality = pod.path("status").path("qosClass").asString("");
         ObjectNode status = Json.object().put("phase", "Pending");
-        status.put("qosClass", quality.isEmpty() ? QosClass.of(spec) : quality);
+        status.put("qosClass", quality.isEmpty() ? QosClass.compute(spec) : quality);
         if (spec.get("schedulingGates").size() > 0) {
             status.set("conditions", schedulingGatedConditions());
         }
@@ -125,7 +125,7 @@ final class PodStrategy extends KindStrategy implements DeletionRules, EarlyWarn
 
     @Override
     public void warnEarly(ObjectNode pod, Consumer<String> warn) {
-        AppArmor.warn(Field.of(pod), warn);
+        AppArmor.addWarnings(Field.of(pod), warn);
     }
 
     /** Warns only on create, because most pod updates come from kubelets and not from users. */

@@ -48,7 +48,7 @@ final class PodSubresourceStrategy extends SubresourceStrategy {
      * Replaces the content of a pod with that of the old one, except for {@code resourceVersion} and {@code
      * managedFields}.
      */
-    static void restore(ObjectNode pod, ObjectNode old) {
+    static void resetToOldPod(ObjectNode pod, ObjectNode old) {
         String version = Meta.of(pod).resourceVersion();
         ObjectNode managed = Meta.of(pod).node();
         var managers = managed.get("managedFields");

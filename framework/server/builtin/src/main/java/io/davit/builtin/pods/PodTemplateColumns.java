@@ -9,17 +9,17 @@ final class PodTemplateColumns {
 
     private PodTemplateColumns() {}
 
-    static TablePrinter podTemplates() {
+    static TablePrinter forPodTemplates() {
         return TablePrinterBuilder.withNameColumn()
-                .text(
+                .textColumn(
                         "Containers",
                         "The names of the containers.",
                         t -> Cells.join(Cells.at(t, "template", "spec", "containers"), "name"))
-                .text(
+                .textColumn(
                         "Images",
                         "The images of the containers.",
                         t -> Cells.join(Cells.at(t, "template", "spec", "containers"), "image"))
-                .text(
+                .textColumn(
                         "Pod Labels",
                         "The labels of pods that are created from the template.",
                         t -> Cells.labels(Cells.at(t, "template", "metadata", "labels")))

@@ -43,7 +43,7 @@ final class PodUpdateRules {
         if (spec.semanticallyEquals(old)) {
             return;
         }
-        ObjectNode before = copy(old);
+        ObjectNode before = copyOrEmpty(old);
         ObjectNode allowed = withAllowedChangesUndone(spec, old);
         if (old.get("schedulingGates").size() > 0) {
             validateGatedPod(allowed, before, spec, fieldValidator);
@@ -100,9 +100,9 @@ final class PodUpdateRules {
         SchedulingRules.validateTolerations(tolerations, fieldValidator);
     }
 
-    private static boolean equalExceptSeconds(Field now, Field before) {
-        ObjectNode a = copy(now);
-        ObjectNode b = copy(before);
+    private static boolean equalExceptSeconds(Field updated, Field before) {
+        ObjectNode a = copyOrEmpty(updated);
+        ObjectNode b = copyOrEmpty(before);
         a.remove("tolerationSeconds");
         b.remove("tolerationSeconds");
         return SemanticEquality.equal(a, b);
@@ -125,7 +125,7 @@ final class PodUpdateRules {
      * forbidden.
      */
     private static ObjectNode withAllowedChangesUndone(Field spec, Field old) {
-        ObjectNode allowed = copy(spec);
+        ObjectNode allowed = copyOrEmpty(spec);
         for (String list : List.of("containers", "initContainers")) {
             List<ObjectNode> containers = Defaulting.objects(allowed, list);
             List<Field> before = old.get(list).items();
@@ -207,7 +207,8 @@ final class PodUpdateRules {
                         .errors()
                         .invalid(
                                 now.get(i).path(),
-                                GoStructFormat.of("NodeSelectorTerm", now.get(i).value()),
+                                GoStructFormat.format(
+                                        "NodeSelectorTerm", now.get(i).value()),
                                 "only additions are allowed (no mutations or deletions)");
             }
         }
@@ -256,7 +257,7 @@ final class PodUpdateRules {
         }
     }
 
-    private static ObjectNode copy(Field field) {
+    private static ObjectNode copyOrEmpty(Field field) {
         ObjectNode object = field.object();
         return object == null ? Json.object() : object.deepCopy();
     }

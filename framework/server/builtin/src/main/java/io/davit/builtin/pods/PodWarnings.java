@@ -38,13 +38,13 @@ public final class PodWarnings {
     private final Field spec;
     private final Field annotations;
     private final boolean isPod;
-    private final Consumer<String> warn;
+    private final Consumer<String> warningSink;
 
-    private PodWarnings(Field owner, boolean isPod, Consumer<String> warn) {
+    private PodWarnings(Field owner, boolean isPod, Consumer<String> warningSink) {
         this.spec = owner.get("spec");
         this.annotations = owner.get("metadata").get("annotations");
         this.isPod = isPod;
-        this.warn = warn;
+        this.warningSink = warningSink;
     }
 
     static void checkPod(Field pod, Consumer<String> warn) {
@@ -60,7 +60,7 @@ public final class PodWarnings {
         checkNodes();
         checkTopologySpread();
         checkDeprecatedAnnotations();
-        VolumeWarnings.check(spec.get("volumes"), warn);
+        VolumeWarnings.check(spec.get("volumes"), warningSink);
         checkDuplicates();
         checkFractions(spec.get("overhead"));
         if (spec.get("securityContext").get("seccompProfile").isAbsent()) {
@@ -69,7 +69,7 @@ public final class PodWarnings {
         Containers.all(spec).forEach(this::checkContainer);
         checkPorts();
         if (spec.get("terminationGracePeriodSeconds").number() < 0) {
-            warn.accept(spec.get("terminationGracePeriodSeconds").path()
+            warningSink.accept(spec.get("terminationGracePeriodSeconds").path()
                     + ": must be >= 0; negative values are invalid and will be treated as 1");
         }
         checkAffinities();
@@ -80,7 +80,7 @@ public final class PodWarnings {
         for (Field.Entry label : spec.get("nodeSelector").entries()) {
             String old = DEPRECATED_LABELS.get(label.key());
             if (old != null) {
-                warn.accept(label.value().path() + ": " + old);
+                warningSink.accept(label.value().path() + ": " + old);
             }
         }
         Field affinity = spec.get("affinity").get("nodeAffinity");
@@ -100,7 +100,7 @@ public final class PodWarnings {
     private void checkDeprecatedLabel(Field key) {
         String old = DEPRECATED_LABELS.get(key.text());
         if (old != null) {
-            warn.accept(key.path() + ": " + key.text() + " is " + old);
+            warningSink.accept(key.path() + ": " + key.text() + " is " + old);
         }
     }
 
@@ -108,7 +108,7 @@ public final class PodWarnings {
         for (Field constraint : spec.get("topologySpreadConstraints").items()) {
             checkDeprecatedLabel(constraint.get("topologyKey"));
             if (constraint.get("labelSelector").isAbsent()) {
-                warn.accept(constraint.get("labelSelector").path() + NULL_SELECTOR_WARNING);
+                warningSink.accept(constraint.get("labelSelector").path() + NULL_SELECTOR_WARNING);
             }
         }
     }
@@ -127,7 +127,7 @@ public final class PodWarnings {
 
     private void checkAnnotation(String key, String text) {
         if (annotations.key(key).isPresent()) {
-            warn.accept(annotations.key(key).path() + text);
+            warningSink.accept(annotations.key(key).path() + text);
         }
     }
 
@@ -136,7 +136,7 @@ public final class PodWarnings {
         checkDuplicates(spec.get("imagePullSecrets"), "name");
         for (Field secret : spec.get("imagePullSecrets").items()) {
             if (secret.get("name").text().isEmpty()) {
-                warn.accept(secret.get("name").path() + ": invalid empty name \"\"");
+                warningSink.accept(secret.get("name").path() + ": invalid empty name \"\"");
             }
         }
     }
@@ -145,7 +145,7 @@ public final class PodWarnings {
         Set<String> seen = new HashSet<>();
         for (Field each : list.items()) {
             if (!seen.add(each.get(key).text())) {
-                warn.accept(each.get(key).path() + ": duplicate " + key + " "
+                warningSink.accept(each.get(key).path() + ": duplicate " + key + " "
                         + Json.quote(each.get(key).text()));
             }
         }
@@ -176,7 +176,7 @@ public final class PodWarnings {
 
     private void checkFraction(Field quantity) {
         if (quantity.isPresent() && !quantity.quantity().isWhole()) {
-            warn.accept(quantity.path() + ": fractional byte value "
+            warningSink.accept(quantity.path() + ": fractional byte value "
                     + Json.quote(quantity.quantity().toString()) + " is invalid, must be an integer");
         }
     }
@@ -194,7 +194,7 @@ public final class PodWarnings {
             boolean hides =
                     variable.get("valueFrom").isPresent() || value.equals(reference) || !value.contains(reference);
             if (hides) {
-                warn.accept(variable.path() + ": hides previous definition of " + Json.quote(name)
+                warningSink.accept(variable.path() + ": hides previous definition of " + Json.quote(name)
                         + ", which may be dropped when using apply");
             }
         }
@@ -220,7 +220,7 @@ public final class PodWarnings {
         String address = port.get("hostIP").text();
         long number = port.get("hostPort").number();
         if (!address.isEmpty() && number == 0) {
-            warn.accept(port.path() + ": hostIP set without hostPort: {Name:"
+            warningSink.accept(port.path() + ": hostIP set without hostPort: {Name:"
                     + port.get("name").text() + " HostPort:0 ContainerPort:"
                     + port.get("containerPort").number() + " Protocol:"
                     + port.get("protocol").text() + " HostIP:" + address + "}");
@@ -229,11 +229,11 @@ public final class PodWarnings {
             String otherAddress = other.get("hostIP").text();
             long otherNumber = other.get("hostPort").number();
             if (address.equals(otherAddress) && number == otherNumber) {
-                warn.accept(port.path() + ": duplicate port definition with " + other.path());
+                warningSink.accept(port.path() + ": duplicate port definition with " + other.path());
             } else if (number == 0 || otherNumber == 0) {
-                warn.accept(port.path() + ": overlapping port definition with " + other.path());
+                warningSink.accept(port.path() + ": overlapping port definition with " + other.path());
             } else if (number == otherNumber && address.isEmpty() != otherAddress.isEmpty()) {
-                warn.accept(port.path() + ": dangerously ambiguous port definition with " + other.path());
+                warningSink.accept(port.path() + ": dangerously ambiguous port definition with " + other.path());
             }
         }
     }
@@ -245,7 +245,7 @@ public final class PodWarnings {
         }
         FieldPath first = names.putIfAbsent(name, port.path());
         if (first != null) {
-            warn.accept(port.path() + ": duplicate port name " + Json.quote(name) + " with " + first
+            warningSink.accept(port.path() + ": duplicate port name " + Json.quote(name) + " with " + first
                     + ", services and probes that select ports by name will use " + first);
         }
     }
@@ -262,18 +262,18 @@ public final class PodWarnings {
 
     private void checkAffinityTerm(Field term) {
         if (term.get("labelSelector").isAbsent()) {
-            warn.accept(term.get("labelSelector").path() + NULL_SELECTOR_WARNING);
+            warningSink.accept(term.get("labelSelector").path() + NULL_SELECTOR_WARNING);
         }
     }
 
     private void checkAddresses() {
         for (Field server : spec.get("dnsConfig").get("nameservers").items()) {
-            IpValidation.addressWarning(server.path().toString(), server.text()).forEach(warn);
+            IpValidation.addressWarning(server.path().toString(), server.text()).forEach(warningSink);
         }
         for (Field alias : spec.get("hostAliases").items()) {
             Field address = alias.get("ip");
             IpValidation.addressWarning(address.path().toString(), address.text())
-                    .forEach(warn);
+                    .forEach(warningSink);
         }
     }
 }

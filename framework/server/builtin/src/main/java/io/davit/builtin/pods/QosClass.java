@@ -23,7 +23,7 @@ public final class QosClass {
      * Returns {@code BestEffort} if there are no requests or limits, {@code Guaranteed} if every container's limits
      * equal its requests, and {@code Burstable} otherwise.
      */
-    public static String of(Field spec) {
+    public static String compute(Field spec) {
         Field ofPod = spec.get("resources");
         boolean podLevel = ofPod.isPresent();
         List<Field> containers = new ArrayList<>(spec.get("containers").items());
@@ -37,8 +37,8 @@ public final class QosClass {
         Map<String, Quantity> limits = new TreeMap<>();
         boolean guaranteed = true;
         for (Field resources : all) {
-            add(requests, resources.get("requests"));
-            guaranteed &= add(limits, resources.get("limits")) == QOS_RESOURCES.size();
+            addQuantities(requests, resources.get("requests"));
+            guaranteed &= addQuantities(limits, resources.get("limits")) == QOS_RESOURCES.size();
         }
         if (requests.isEmpty() && limits.isEmpty()) {
             return "BestEffort";
@@ -47,7 +47,7 @@ public final class QosClass {
     }
 
     /** Adds the QoS-relevant quantities to the sums, and returns how many of them are positive. */
-    private static int add(Map<String, Quantity> sums, Field list) {
+    private static int addQuantities(Map<String, Quantity> sums, Field list) {
         int found = 0;
         for (Field.Entry entry : list.entries()) {
             Quantity quantity = entry.value().quantity();

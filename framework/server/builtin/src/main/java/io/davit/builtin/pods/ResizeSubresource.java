@@ -14,7 +14,7 @@ record ResizeSubresource() implements PodSubresourceStrategy.PodSubresource {
     @Override
     public void prepare(ObjectNode pod, ObjectNode old) {
         ObjectNode requested = pod.deepCopy();
-        PodSubresourceStrategy.restore(pod, old);
+        PodSubresourceStrategy.resetToOldPod(pod, old);
         for (String list : CONTAINER_FIELDS) {
             List<ObjectNode> retained = Defaulting.objects(pod.path("spec"), list);
             List<ObjectNode> resized = Defaulting.objects(requested.path("spec"), list);

@@ -52,7 +52,7 @@ final class SecurityRules {
                     .errors()
                     .invalid(
                             context.path(),
-                            GoStructFormat.of("SecurityContext", context.value()),
+                            GoStructFormat.format("SecurityContext", context.value()),
                             "cannot set `allowPrivilegeEscalation` to false and `privileged` to true");
         }
         for (String capability : context.get("capabilities").get("add").strings()) {
@@ -61,7 +61,7 @@ final class SecurityRules {
                         .errors()
                         .invalid(
                                 context.path(),
-                                GoStructFormat.of("SecurityContext", context.value()),
+                                GoStructFormat.format("SecurityContext", context.value()),
                                 "cannot set `allowPrivilegeEscalation` to false and `capabilities.Add` CAP_SYS_ADMIN");
             }
         }
@@ -154,7 +154,7 @@ final class SecurityRules {
                     .errors()
                     .invalid(
                             local.path(),
-                            GoStructFormat.of("SeccompProfile", profile.value()),
+                            GoStructFormat.format("SeccompProfile", profile.value()),
                             "can only be set when seccomp type is Localhost");
         }
     }

@@ -86,10 +86,10 @@ final class VolumeDefaults {
         }
     }
 
-    private static void ifPresent(ObjectNode owner, String field, Consumer<ObjectNode> then) {
+    private static void ifPresent(ObjectNode owner, String field, Consumer<ObjectNode> action) {
         ObjectNode existing = Defaulting.objectOrNull(owner, field);
         if (existing != null) {
-            then.accept(existing);
+            action.accept(existing);
         }
     }
 }

@@ -63,19 +63,19 @@ final class VolumeWarnings {
         Field secret = volume.get("secret");
         if (configMap.isPresent()) {
             checkOverlaps(
-                    files(configMap, ""),
+                    itemPaths(configMap, ""),
                     name,
                     "ConfigMap " + Json.quote(configMap.get("name").text()),
                     warn);
         }
         if (secret.isPresent()) {
             checkOverlaps(
-                    files(secret, ""),
+                    itemPaths(secret, ""),
                     name,
                     "Secret " + Json.quote(secret.get("secretName").text()),
                     warn);
         }
-        checkOverlaps(files(volume.get("downwardAPI"), ""), name, "DownwardAPI", warn);
+        checkOverlaps(itemPaths(volume.get("downwardAPI"), ""), name, "DownwardAPI", warn);
         List<ProjectedPath> projected = new ArrayList<>();
         for (Field source : volume.get("projected").get("sources").items()) {
             if (source.size() == 0) {
@@ -91,13 +91,14 @@ final class VolumeWarnings {
         Field configMap = source.get("configMap");
         Field secret = source.get("secret");
         if (configMap.isPresent()) {
-            all.addAll(files(
+            all.addAll(itemPaths(
                     configMap, "ConfigMap " + Json.quote(configMap.get("name").text())));
         }
         if (secret.isPresent()) {
-            all.addAll(files(secret, "Secret " + Json.quote(secret.get("name").text())));
+            all.addAll(
+                    itemPaths(secret, "Secret " + Json.quote(secret.get("name").text())));
         }
-        all.addAll(files(source.get("downwardAPI"), "DownwardAPI"));
+        all.addAll(itemPaths(source.get("downwardAPI"), "DownwardAPI"));
         Field token = source.get("serviceAccountToken");
         if (token.isPresent()) {
             all.add(projectedPath(token, "ServiceAccountToken"));
@@ -112,9 +113,9 @@ final class VolumeWarnings {
         return all;
     }
 
-    private static List<ProjectedPath> files(Field source, String called) {
+    private static List<ProjectedPath> itemPaths(Field source, String sourceName) {
         return source.get("items").items().stream()
-                .map(item -> projectedPath(item, called))
+                .map(item -> projectedPath(item, sourceName))
                 .toList();
     }
 
@@ -123,12 +124,13 @@ final class VolumeWarnings {
                 TRAILING_SLASHES.matcher(item.get("path").text()).replaceAll(""), source);
     }
 
-    private static void checkOverlaps(List<ProjectedPath> paths, String volume, String called, Consumer<String> warn) {
+    private static void checkOverlaps(
+            List<ProjectedPath> paths, String volume, String sourceName, Consumer<String> warn) {
         for (int i = 0; i < paths.size(); i++) {
             for (ProjectedPath before : paths.subList(0, i)) {
                 if (paths.get(i).overlaps(before)) {
-                    warn.accept("volume " + volume + " (" + called + "): overlapping paths: " + paths.get(i) + " with "
-                            + before);
+                    warn.accept("volume " + volume + " (" + sourceName + "): overlapping paths: " + paths.get(i)
+                            + " with " + before);
                 }
             }
         }

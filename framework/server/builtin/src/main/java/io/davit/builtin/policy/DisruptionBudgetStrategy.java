@@ -23,7 +23,7 @@ final class DisruptionBudgetStrategy extends KindStrategy {
         if (spec.get("minAvailable").isPresent() && spec.get("maxUnavailable").isPresent()) {
             errors.invalid(
                     spec.path(),
-                    GoStructFormat.of("PodDisruptionBudgetSpec", spec.value()),
+                    GoStructFormat.format("PodDisruptionBudgetSpec", spec.value()),
                     "minAvailable and maxUnavailable cannot be both set");
         }
         validateIntOrPercent(spec.get("minAvailable"), fieldValidator);

@@ -9,33 +9,33 @@ final class PolicyColumns {
 
     private PolicyColumns() {}
 
-    static TablePrinter disruptionBudgets() {
+    static TablePrinter forDisruptionBudgets() {
         return TablePrinterBuilder.withNameColumn()
-                .text(
+                .textColumn(
                         "Min Available",
                         "The minimum number of pods that must be available.",
                         b -> Cells.textOr("N/A", b, "spec", "minAvailable"))
-                .text(
+                .textColumn(
                         "Max Unavailable",
                         "The maximum number of pods that may be unavailable.",
                         b -> Cells.textOr("N/A", b, "spec", "maxUnavailable"))
-                .integer(
+                .integerColumn(
                         "Allowed Disruptions",
                         "The number of pod disruptions that are currently allowed.",
                         b -> Cells.integer(b, "status", "disruptionsAllowed"))
-                .age()
+                .ageColumn()
                 .build();
     }
 
-    static TablePrinter priorityClasses() {
+    static TablePrinter forPriorityClasses() {
         return TablePrinterBuilder.withNameColumn()
-                .integer("Value", "The priority.", p -> Cells.integer(p, "value"))
-                .flag(
+                .integerColumn("Value", "The priority.", p -> Cells.integer(p, "value"))
+                .booleanColumn(
                         "Global-Default",
                         "Whether this is the default for pods without a priority class.",
                         p -> Cells.flag(p, "globalDefault"))
-                .age()
-                .text(
+                .ageColumn()
+                .textColumn(
                         "PreemptionPolicy",
                         "Whether pods of this class may preempt pods with a lower priority.",
                         p -> Cells.text(p, "preemptionPolicy"))

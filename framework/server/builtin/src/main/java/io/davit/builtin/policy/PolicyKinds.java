@@ -14,13 +14,13 @@ public final class PolicyKinds {
                         .namespaced()
                         .shortNames("pdb")
                         .subresource("status")
-                        .columns(PolicyColumns::disruptionBudgets)
+                        .columns(PolicyColumns::forDisruptionBudgets)
                         .requiresResourceVersion()
                         .metadataChecks(1, 0, 0)
                         .withStrategy(new DisruptionBudgetStrategy()),
                 BuiltInKind.of("scheduling.k8s.io/v1", "PriorityClass", "priorityclasses")
                         .shortNames("pc")
-                        .columns(PolicyColumns::priorityClasses)
+                        .columns(PolicyColumns::forPriorityClasses)
                         .withStrategy(new PriorityClassStrategy()));
     }
 }

@@ -11,7 +11,7 @@ public final class RbacKinds {
     public static List<BuiltInKind> all() {
         return List.of(
                 BuiltInKind.of("rbac.authorization.k8s.io/v1", "ClusterRoleBinding", "clusterrolebindings")
-                        .columns(RoleBindingColumns::bindings)
+                        .columns(RoleBindingColumns::forBindings)
                         .allowCreateOnUpdate()
                         .metadataChecks(2, 1, 2)
                         .withStrategy(new RoleBindingStrategy(false)),
@@ -21,7 +21,7 @@ public final class RbacKinds {
                         .withStrategy(new RoleStrategy(false)),
                 BuiltInKind.of("rbac.authorization.k8s.io/v1", "RoleBinding", "rolebindings")
                         .namespaced()
-                        .columns(RoleBindingColumns::bindings)
+                        .columns(RoleBindingColumns::forBindings)
                         .allowCreateOnUpdate()
                         .metadataChecks(2, 1, 2)
                         .withStrategy(new RoleBindingStrategy(true)),

@@ -13,24 +13,24 @@ final class RoleBindingColumns {
 
     private RoleBindingColumns() {}
 
-    static TablePrinter bindings() {
+    static TablePrinter forBindings() {
         return TablePrinterBuilder.withNameColumn()
-                .text(
+                .textColumn(
                         "Role",
                         "The role that is granted.",
                         b -> Cells.text(b, "roleRef", "kind") + "/" + Cells.text(b, "roleRef", "name"))
-                .age()
-                .wide()
-                .text("Users", "The users that are bound to the role.", b -> subjects(b, "User"))
-                .text("Groups", "The groups that are bound to the role.", b -> subjects(b, "Group"))
-                .text(
+                .ageColumn()
+                .beginWideColumns()
+                .textColumn("Users", "The users that are bound to the role.", b -> formatSubjects(b, "User"))
+                .textColumn("Groups", "The groups that are bound to the role.", b -> formatSubjects(b, "Group"))
+                .textColumn(
                         "ServiceAccounts",
                         "The service accounts that are bound to the role.",
-                        b -> subjects(b, "ServiceAccount"))
+                        b -> formatSubjects(b, "ServiceAccount"))
                 .build();
     }
 
-    private static String subjects(ObjectNode binding, String kind) {
+    private static String formatSubjects(ObjectNode binding, String kind) {
         List<String> names = new ArrayList<>();
         for (JsonNode subject : binding.path("subjects")) {
             if (Cells.text(subject, "kind").equals(kind)) {

@@ -71,7 +71,7 @@ final class RoleBindingStrategy extends KindStrategy {
         validate(object, errors);
         Field role = Field.of(object).get("roleRef");
         if (!role.semanticallyEquals(Field.of(old).get("roleRef"))) {
-            errors.invalid(role.path(), GoStructFormat.of("RoleRef", role.value()), "cannot change roleRef");
+            errors.invalid(role.path(), GoStructFormat.format("RoleRef", role.value()), "cannot change roleRef");
         }
     }
 }

@@ -14,16 +14,16 @@ final class RevisionColumns {
 
     private RevisionColumns() {}
 
-    static TablePrinter controllerRevisions() {
+    static TablePrinter forControllerRevisions() {
         return TablePrinterBuilder.withNameColumn()
-                .text("Controller", "The controller that owns the revision.", RevisionColumns::controller)
-                .number("Revision", "The revision number.", r -> Cells.integer(r, "revision"))
-                .age()
+                .textColumn("Controller", "The controller that owns the revision.", RevisionColumns::formatController)
+                .numberColumn("Revision", "The revision number.", r -> Cells.integer(r, "revision"))
+                .ageColumn()
                 .build();
     }
 
     /** Returns the kind, group and name of the object's controller owner. */
-    private static String controller(ObjectNode object) {
+    private static String formatController(ObjectNode object) {
         List<String> found = new ArrayList<>();
         for (JsonNode owner : Cells.at(object, "metadata", "ownerReferences")) {
             if (Cells.flag(owner, "controller")) {

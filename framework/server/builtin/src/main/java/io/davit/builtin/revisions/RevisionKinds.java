@@ -11,7 +11,7 @@ public final class RevisionKinds {
     public static List<BuiltInKind> all() {
         return List.of(BuiltInKind.of("apps/v1", "ControllerRevision", "controllerrevisions")
                 .namespaced()
-                .columns(RevisionColumns::controllerRevisions)
+                .columns(RevisionColumns::forControllerRevisions)
                 .metadataChecks(2, 1, 2)
                 .withStrategy(new ControllerRevisionStrategy()));
     }

@@ -115,19 +115,19 @@ public final class FieldValidator {
         }
     }
 
-    public boolean validateImmutable(Field now, Field before) {
-        boolean same = now.semanticallyEquals(before);
+    public boolean validateImmutable(Field updated, Field before) {
+        boolean same = updated.semanticallyEquals(before);
         if (!same) {
-            errors.invalid(now.path(), now.errorValue(), "field is immutable");
+            errors.invalid(updated.path(), updated.errorValue(), "field is immutable");
         }
         return same;
     }
 
     /** Like {@link #validateImmutable}, but shows an absent value as an empty string. */
-    public boolean validateImmutableString(Field now, Field before) {
-        boolean same = now.text().equals(before.text());
+    public boolean validateImmutableString(Field updated, Field before) {
+        boolean same = updated.text().equals(before.text());
         if (!same) {
-            errors.invalid(now.path(), now.text(), "field is immutable");
+            errors.invalid(updated.path(), updated.text(), "field is immutable");
         }
         return same;
     }

@@ -20,13 +20,13 @@ public final class GoJson {
             if (node.isObject() || node.isNull()) {
                 return "";
             }
-            return "json: cannot unmarshal " + kind(node) + " into Go value of type map[string]interface {}";
+            return "json: cannot unmarshal " + jsonTypeName(node) + " into Go value of type map[string]interface {}";
         } catch (JacksonException e) {
             return "invalid JSON: " + e.getOriginalMessage();
         }
     }
 
-    private static String kind(JsonNode node) {
+    private static String jsonTypeName(JsonNode node) {
         return switch (node.getNodeType()) {
             case ARRAY -> "array";
             case STRING -> "string";

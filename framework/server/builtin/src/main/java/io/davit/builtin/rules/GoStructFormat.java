@@ -31,14 +31,14 @@ import tools.jackson.databind.node.ObjectNode;
  */
 public final class GoStructFormat {
 
-    private static final Map<String, List<GoStructField>> TYPES = load();
+    private static final Map<String, List<GoStructField>> TYPES = loadTypes();
 
     private static final Set<String> SELECTOR_FIELDS = Set.of("matchLabels", "matchExpressions");
 
     private GoStructFormat() {}
 
     /** Formats a value of the type; returns null for an absent value. */
-    public static JsonNode of(String type, @Nullable JsonNode value) {
+    public static JsonNode format(String type, @Nullable JsonNode value) {
         return value == null || value.isNull() ? NullNode.instance : formatStruct(type, value);
     }
 
@@ -49,12 +49,12 @@ public final class GoStructFormat {
 
     /** Returns a line-by-line diff of two formatted values; empty if they are equal. */
     public static String diff(String type, @Nullable JsonNode before, @Nullable JsonNode after) {
-        JsonNode was = of(type, before);
-        JsonNode is = of(type, after);
-        return was.equals(is) ? "" : LineDiff.unified(lines(was), lines(is));
+        JsonNode was = format(type, before);
+        JsonNode is = format(type, after);
+        return was.equals(is) ? "" : LineDiff.unified(toLines(was), toLines(is));
     }
 
-    private static List<String> lines(JsonNode formatted) {
+    private static List<String> toLines(JsonNode formatted) {
         String text = Json.mapper().writer().with(printer()).writeValueAsString(formatted);
         return List.of(text.split("\n", -1));
     }
@@ -72,7 +72,7 @@ public final class GoStructFormat {
 
     private static ObjectNode formatStruct(String type, JsonNode value) {
         ObjectNode formatted = Json.object();
-        for (GoStructField field : fields(type)) {
+        for (GoStructField field : fieldsOf(type)) {
             putField(field, value, formatted);
         }
         return formatted;
@@ -90,10 +90,10 @@ public final class GoStructFormat {
 
     private static JsonNode formatValue(GoStructField field, JsonNode value) {
         return switch (field.kind()) {
-            case STRING, NUMBER, BOOLEAN, QUANTITY, MAP -> value.isNull() ? field.zeroValue() : sorted(value);
+            case STRING, NUMBER, BOOLEAN, QUANTITY, MAP -> value.isNull() ? field.zeroValue() : withSortedKeys(value);
             case RAW -> formatSelector(value);
             case LIST -> field.type().isEmpty() ? value : formatList(field.type(), value);
-            case POINTER -> of(field.type(), value);
+            case POINTER -> format(field.type(), value);
             case STRUCT -> formatStruct(field.type(), value.isNull() ? Json.object() : value);
         };
     }
@@ -120,7 +120,7 @@ public final class GoStructFormat {
     }
 
     /** Sorts a map by key. */
-    private static JsonNode sorted(JsonNode value) {
+    private static JsonNode withSortedKeys(JsonNode value) {
         if (!value.isObject()) {
             return value;
         }
@@ -131,11 +131,11 @@ public final class GoStructFormat {
         return formatted;
     }
 
-    private static List<GoStructField> fields(String type) {
+    private static List<GoStructField> fieldsOf(String type) {
         return Objects.requireNonNull(TYPES.get(type), () -> "shapes.txt has no entry for " + type);
     }
 
-    private static Map<String, List<GoStructField>> load() {
+    private static Map<String, List<GoStructField>> loadTypes() {
         Map<String, List<GoStructField>> types = new HashMap<>();
         try (InputStream in = Objects.requireNonNull(GoStructFormat.class.getResourceAsStream("shapes.txt"));
                 BufferedReader lines = new BufferedReader(new InputStreamReader(in, StandardCharsets.UTF_8))) {

@@ -22,68 +22,70 @@ final class LineDiff {
     /** The remaining budget of line comparisons. Once it is used up, the rest counts as changed. */
     private long remainingComparisons = 3_000_000;
 
-    private record Block(int a, int b, int size) {}
+    private record Block(int oldStart, int newStart, int size) {}
 
     private enum Tag {
         EQUAL,
         CHANGE
     }
 
-    private record Step(Tag tag, int fromA, int toA, int fromB, int toB) {}
+    private record Step(Tag tag, int oldStart, int oldEnd, int newStart, int newEnd) {}
 
-    private final List<String> a;
-    private final List<String> b;
-    private final Map<String, List<Integer>> indexesInB = new HashMap<>();
+    private final List<String> oldLines;
+    private final List<String> newLines;
+    private final Map<String, List<Integer>> newLineIndexes = new HashMap<>();
 
-    private LineDiff(List<String> a, List<String> b) {
-        this.a = a;
-        this.b = b;
-        for (int i = 0; i < b.size(); i++) {
-            indexesInB.computeIfAbsent(b.get(i), line -> new ArrayList<>()).add(i);
+    private LineDiff(List<String> oldLines, List<String> newLines) {
+        this.oldLines = oldLines;
+        this.newLines = newLines;
+        for (int i = 0; i < newLines.size(); i++) {
+            newLineIndexes
+                    .computeIfAbsent(newLines.get(i), line -> new ArrayList<>())
+                    .add(i);
         }
-        if (b.size() >= AUTOJUNK_THRESHOLD) {
-            int max = b.size() / 100 + 1;
+        if (newLines.size() >= AUTOJUNK_THRESHOLD) {
+            int max = newLines.size() / 100 + 1;
             Set<String> popular = new HashSet<>();
-            indexesInB.forEach((line, indexes) -> {
+            newLineIndexes.forEach((line, indexes) -> {
                 if (indexes.size() > max) {
                     popular.add(line);
                 }
             });
-            indexesInB.keySet().removeAll(popular);
+            newLineIndexes.keySet().removeAll(popular);
         }
     }
 
     static String unified(List<String> a, List<String> b) {
         LineDiff diff = new LineDiff(a, b);
         StringBuilder text = new StringBuilder();
-        for (List<Step> hunk : hunks(diff.steps())) {
-            diff.write(hunk, text);
+        for (List<Step> hunk : groupIntoHunks(diff.steps())) {
+            diff.writeHunk(hunk, text);
         }
         return text.toString();
     }
 
-    private void write(List<Step> hunk, StringBuilder text) {
+    private void writeHunk(List<Step> hunk, StringBuilder text) {
         Step first = hunk.get(0);
         Step last = hunk.get(hunk.size() - 1);
         text.append("@@ -")
-                .append(range(first.fromA(), last.toA()))
+                .append(formatRange(first.oldStart(), last.oldEnd()))
                 .append(" +")
-                .append(range(first.fromB(), last.toB()))
+                .append(formatRange(first.newStart(), last.newEnd()))
                 .append(" @@\n");
         for (Step step : hunk) {
             if (step.tag() == Tag.EQUAL) {
-                a.subList(step.fromA(), step.toA())
+                oldLines.subList(step.oldStart(), step.oldEnd())
                         .forEach(line -> text.append(' ').append(line).append('\n'));
             } else {
-                a.subList(step.fromA(), step.toA())
+                oldLines.subList(step.oldStart(), step.oldEnd())
                         .forEach(line -> text.append('-').append(line).append('\n'));
-                b.subList(step.fromB(), step.toB())
+                newLines.subList(step.newStart(), step.newEnd())
                         .forEach(line -> text.append('+').append(line).append('\n'));
             }
         }
     }
 
-    private static String range(int from, int to) {
+    private static String formatRange(int from, int to) {
         int length = to - from;
         if (length == 1) {
             return Integer.toString(from + 1);
@@ -96,13 +98,13 @@ final class LineDiff {
         int atA = 0;
         int atB = 0;
         for (Block block : matchingBlocks()) {
-            if (atA < block.a() || atB < block.b()) {
-                steps.add(new Step(Tag.CHANGE, atA, block.a(), atB, block.b()));
+            if (atA < block.oldStart() || atB < block.newStart()) {
+                steps.add(new Step(Tag.CHANGE, atA, block.oldStart(), atB, block.newStart()));
             }
-            atA = block.a() + block.size();
-            atB = block.b() + block.size();
+            atA = block.oldStart() + block.size();
+            atB = block.newStart() + block.size();
             if (block.size() > 0) {
-                steps.add(new Step(Tag.EQUAL, block.a(), atA, block.b(), atB));
+                steps.add(new Step(Tag.EQUAL, block.oldStart(), atA, block.newStart(), atB));
             }
         }
         return steps;
@@ -111,16 +113,18 @@ final class LineDiff {
     /** Returns the merged runs of equal lines in order, followed by an empty sentinel. */
     private List<Block> matchingBlocks() {
         List<Block> blocks = new ArrayList<>();
-        match(0, a.size(), 0, b.size(), 0, blocks);
-        blocks.add(new Block(a.size(), b.size(), 0));
+        collectMatches(0, oldLines.size(), 0, newLines.size(), 0, blocks);
+        blocks.add(new Block(oldLines.size(), newLines.size(), 0));
         List<Block> joined = new ArrayList<>();
         for (Block block : blocks) {
             Block before = joined.isEmpty() ? null : joined.get(joined.size() - 1);
             if (before != null
-                    && before.a() + before.size() == block.a()
-                    && before.b() + before.size() == block.b()
+                    && before.oldStart() + before.size() == block.oldStart()
+                    && before.newStart() + before.size() == block.newStart()
                     && block.size() > 0) {
-                joined.set(joined.size() - 1, new Block(before.a(), before.b(), before.size() + block.size()));
+                joined.set(
+                        joined.size() - 1,
+                        new Block(before.oldStart(), before.newStart(), before.size() + block.size()));
             } else {
                 joined.add(block);
             }
@@ -128,15 +132,15 @@ final class LineDiff {
         return joined;
     }
 
-    private void match(int fromA, int toA, int fromB, int toB, int depth, List<Block> into) {
+    private void collectMatches(int fromA, int toA, int fromB, int toB, int depth, List<Block> into) {
         int restA = fromA;
         int restB = fromB;
         Block longest = longestMatch(restA, toA, restB, toB);
         while (longest.size() > 0 && depth < MAX_DEPTH) {
-            match(restA, longest.a(), restB, longest.b(), depth + 1, into);
+            collectMatches(restA, longest.oldStart(), restB, longest.newStart(), depth + 1, into);
             into.add(longest);
-            restA = longest.a() + longest.size();
-            restB = longest.b() + longest.size();
+            restA = longest.oldStart() + longest.size();
+            restB = longest.newStart() + longest.size();
             longest = longestMatch(restA, toA, restB, toB);
         }
     }
@@ -148,7 +152,7 @@ final class LineDiff {
         Map<Integer, Integer> runs = new HashMap<>();
         for (int i = fromA; i < toA && remainingComparisons > 0; i++) {
             Map<Integer, Integer> next = new HashMap<>();
-            List<Integer> indexes = indexesInB.getOrDefault(a.get(i), List.of());
+            List<Integer> indexes = newLineIndexes.getOrDefault(oldLines.get(i), List.of());
             remainingComparisons -= indexes.size() + 1;
             for (int j : indexes) {
                 if (j < fromB) {
@@ -167,18 +171,20 @@ final class LineDiff {
             }
             runs = next;
         }
-        while (bestA > fromA && bestB > fromB && a.get(bestA - 1).equals(b.get(bestB - 1))) {
+        while (bestA > fromA && bestB > fromB && oldLines.get(bestA - 1).equals(newLines.get(bestB - 1))) {
             bestA--;
             bestB--;
             size++;
         }
-        while (bestA + size < toA && bestB + size < toB && a.get(bestA + size).equals(b.get(bestB + size))) {
+        while (bestA + size < toA
+                && bestB + size < toB
+                && oldLines.get(bestA + size).equals(newLines.get(bestB + size))) {
             size++;
         }
         return new Block(bestA, bestB, size);
     }
 
-    private static List<List<Step>> hunks(List<Step> steps) {
+    private static List<List<Step>> groupIntoHunks(List<Step> steps) {
         List<List<Step>> hunks = new ArrayList<>();
         List<Step> hunk = new ArrayList<>();
         for (int i = 0; i < steps.size(); i++) {
@@ -189,16 +195,16 @@ final class LineDiff {
             }
             boolean first = i == 0;
             boolean last = i == steps.size() - 1;
-            int length = step.toA() - step.fromA();
+            int length = step.oldEnd() - step.oldStart();
             if (first || !last && length > 2 * CONTEXT_LINES) {
                 if (!first) {
-                    hunk.add(head(step));
+                    hunk.add(firstContextLines(step));
                     hunks.add(hunk);
                     hunk = new ArrayList<>();
                 }
-                hunk.add(tail(step));
+                hunk.add(lastContextLines(step));
             } else {
-                hunk.add(last ? head(step) : step);
+                hunk.add(last ? firstContextLines(step) : step);
             }
         }
         if (hunk.stream().anyMatch(step -> step.tag() == Tag.CHANGE)) {
@@ -207,13 +213,13 @@ final class LineDiff {
         return hunks;
     }
 
-    private static Step head(Step step) {
-        int keep = Math.min(CONTEXT_LINES, step.toA() - step.fromA());
-        return new Step(Tag.EQUAL, step.fromA(), step.fromA() + keep, step.fromB(), step.fromB() + keep);
+    private static Step firstContextLines(Step step) {
+        int keep = Math.min(CONTEXT_LINES, step.oldEnd() - step.oldStart());
+        return new Step(Tag.EQUAL, step.oldStart(), step.oldStart() + keep, step.newStart(), step.newStart() + keep);
     }
 
-    private static Step tail(Step step) {
-        int keep = Math.min(CONTEXT_LINES, step.toA() - step.fromA());
-        return new Step(Tag.EQUAL, step.toA() - keep, step.toA(), step.toB() - keep, step.toB());
+    private static Step lastContextLines(Step step) {
+        int keep = Math.min(CONTEXT_LINES, step.oldEnd() - step.oldStart());
+        return new Step(Tag.EQUAL, step.oldEnd() - keep, step.oldEnd(), step.newEnd() - keep, step.newEnd());
     }
 }

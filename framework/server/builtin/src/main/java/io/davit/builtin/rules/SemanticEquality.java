@@ -34,12 +34,12 @@ public final class SemanticEquality {
         private static final Map<String, List<Set<String>>> STRUCT_SIBLINGS = new HashMap<>();
 
         static {
-            TypeTable.get().structs().forEach(MapNames::add);
+            TypeTable.get().structs().forEach(MapNames::indexFields);
             // Only RuntimeClass has a struct of this name, and it is never compared.
             STRUCT_SIBLINGS.remove("overhead");
         }
 
-        private static void add(StructType struct) {
+        private static void indexFields(StructType struct) {
             Set<String> names = new HashSet<>();
             struct.fields().forEach(field -> {
                 names.add(field.name());

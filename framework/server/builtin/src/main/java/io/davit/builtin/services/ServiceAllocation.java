@@ -38,7 +38,7 @@ public final class ServiceAllocation {
     /**
      * @throws ApiException 422 if a requested IP or port cannot be allocated
      */
-    public static void create(ObjectNode service, ServiceAllocators ranges) {
+    public static void allocateOnCreate(ObjectNode service, ServiceAllocators ranges) {
         ServiceUpdates.syncClusterIps(service);
         new ServiceAllocation(service, null, ranges).run();
     }
@@ -46,7 +46,7 @@ public final class ServiceAllocation {
     /**
      * @throws ApiException 422 if a requested IP or port cannot be allocated
      */
-    public static void update(ObjectNode service, ObjectNode old, ServiceAllocators ranges) {
+    public static void allocateOnUpdate(ObjectNode service, ObjectNode old, ServiceAllocators ranges) {
         ServiceUpdates.keepAllocatedValues(service, old);
         ServiceUpdates.syncClusterIps(service, old);
         new ServiceAllocation(service, old, ranges).run();

@@ -15,15 +15,18 @@ public final class ServiceColumns {
 
     private ServiceColumns() {}
 
-    static TablePrinter services() {
+    static TablePrinter forServices() {
         return TablePrinterBuilder.withNameColumn()
-                .text("Type", "The type of the service.", s -> Cells.text(s, "spec", "type"))
-                .text("Cluster-IP", "The cluster IP address.", ServiceColumns::clusterAddress)
-                .text("External-IP", "The external addresses.", ServiceColumns::externalAddress)
-                .text("Port(s)", "The ports, each followed by its node port if it has one.", ServiceColumns::ports)
-                .age()
-                .wide()
-                .text(
+                .textColumn("Type", "The type of the service.", s -> Cells.text(s, "spec", "type"))
+                .textColumn("Cluster-IP", "The cluster IP address.", ServiceColumns::clusterAddress)
+                .textColumn("External-IP", "The external addresses.", ServiceColumns::externalAddress)
+                .textColumn(
+                        "Port(s)",
+                        "The ports, each followed by its node port if it has one.",
+                        ServiceColumns::formatPorts)
+                .ageColumn()
+                .beginWideColumns()
+                .textColumn(
                         "Selector",
                         "The label selector for the backing pods.",
                         s -> Cells.labels(Cells.at(s, "spec", "selector")))
@@ -39,7 +42,7 @@ public final class ServiceColumns {
         String fixed = Cells.join(Cells.at(service, "spec", "externalIPs"));
         return switch (Cells.text(service, "spec", "type")) {
             case "ClusterIP", "NodePort" -> fixed.isEmpty() ? Cells.NONE : fixed;
-            case "LoadBalancer" -> loadBalancerAddresses(loadBalancer(service), fixed);
+            case "LoadBalancer" -> loadBalancerAddresses(formatLoadBalancer(service), fixed);
             case "ExternalName" -> Cells.text(service, "spec", "externalName");
             default -> Ages.UNKNOWN;
         };
@@ -53,7 +56,7 @@ public final class ServiceColumns {
     }
 
     /** Returns the sorted IP addresses or host names of a load balancer. */
-    public static String loadBalancer(ObjectNode object) {
+    public static String formatLoadBalancer(ObjectNode object) {
         TreeSet<String> all = new TreeSet<>();
         for (JsonNode each : Cells.at(object, "status", "loadBalancer", "ingress")) {
             all.add(Cells.textOr(Cells.text(each, "hostname"), each, "ip"));
@@ -62,7 +65,7 @@ public final class ServiceColumns {
         return String.join(",", all);
     }
 
-    private static String ports(ObjectNode service) {
+    private static String formatPorts(ObjectNode service) {
         List<String> all = new ArrayList<>();
         for (JsonNode port : Cells.at(service, "spec", "ports")) {
             long node = Cells.integer(port, "nodePort");

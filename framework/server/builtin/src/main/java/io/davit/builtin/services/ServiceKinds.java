@@ -16,7 +16,7 @@ public final class ServiceKinds {
                 .subresource("proxy", "v1", "ServiceProxyOptions", "create", "delete", "get", "patch", "update")
                 .subresource("status")
                 .selectableFields("spec.clusterIP", "spec.type")
-                .columns(ServiceColumns::services)
+                .columns(ServiceColumns::forServices)
                 .allowCreateOnUpdate()
                 .returnsDeletedObject()
                 .withStrategy(new ServiceStrategy()));

@@ -218,7 +218,7 @@ final class ServiceRules {
             String protocol = port.get("protocol").text();
             int number = (int) port.get("port").number();
             if (!seen.add(protocol + number)) {
-                JsonNode key = GoStructFormat.of(
+                JsonNode key = GoStructFormat.format(
                         "ServicePort", Json.object().put("protocol", protocol).put("port", number));
                 fieldValidator.errors().duplicate(port.path(), key);
             }

@@ -46,7 +46,7 @@ final class ServiceStrategy extends KindStrategy implements HiddenFields {
      * Service gets one later.
      */
     @Override
-    public boolean hide(ObjectNode object) {
+    public boolean removeHiddenFields(ObjectNode object) {
         ObjectNode spec = Defaulting.objectOrNull(object, "spec");
         return spec != null && !ServiceFields.needsClusterIp(object) && spec.remove("internalTrafficPolicy") != null;
     }

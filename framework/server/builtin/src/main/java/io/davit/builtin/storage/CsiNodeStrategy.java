@@ -66,7 +66,7 @@ final class CsiNodeStrategy extends KindStrategy {
                         .allMatch(field -> now.get(field).semanticallyEquals(before.get(field)));
                 if (same && !retained) {
                     errors.invalid(
-                            drivers.path(), GoStructFormat.of("CSINodeDriver", now.value()), "field is immutable");
+                            drivers.path(), GoStructFormat.format("CSINodeDriver", now.value()), "field is immutable");
                 }
             }
         }

@@ -55,7 +55,7 @@ final class PersistentVolumeStrategy extends KindStrategy {
 
     @Override
     protected ObjectNode newStatus() {
-        return Json.object().put("phase", "Pending").put("lastPhaseTransitionTime", now());
+        return Json.object().put("phase", "Pending").put("lastPhaseTransitionTime", currentTimestamp());
     }
 
     @Override
@@ -65,11 +65,11 @@ final class PersistentVolumeStrategy extends KindStrategy {
         Field time = now.get("lastPhaseTransitionTime");
         boolean timeUnchanged = time.isAbsent() || time.semanticallyEquals(before.get("lastPhaseTransitionTime"));
         if (timeUnchanged && !now.get("phase").semanticallyEquals(before.get("phase"))) {
-            Defaulting.ensureObject(object, "status").put("lastPhaseTransitionTime", now());
+            Defaulting.ensureObject(object, "status").put("lastPhaseTransitionTime", currentTimestamp());
         }
     }
 
-    private String now() {
+    private String currentTimestamp() {
         return clock.instant().truncatedTo(ChronoUnit.SECONDS).toString();
     }
 
@@ -107,14 +107,14 @@ final class PersistentVolumeStrategy extends KindStrategy {
         if (!retained) {
             errors.invalid(
                     FieldPath.of("nodeAffinity"),
-                    affinity.isAbsent() ? null : GoStructFormat.of("VolumeNodeAffinity", affinity.value()),
+                    affinity.isAbsent() ? null : GoStructFormat.format("VolumeNodeAffinity", affinity.value()),
                     "field is immutable, except for updating from beta label to GA");
         }
         VolumeClasses.checkVolumeChange(now, before, errors);
     }
 
-    private static void validateSourceUpdate(Field now, Field before, FieldErrors errors) {
-        JsonNode spec = now.value().deepCopy();
+    private static void validateSourceUpdate(Field updated, Field before, FieldErrors errors) {
+        JsonNode spec = updated.value().deepCopy();
         // The Secret for volume expansion may be added later.
         if (spec.path("csi") instanceof ObjectNode retained
                 && before.get("csi", EXPAND_SECRET_REF).isAbsent()

@@ -16,57 +16,58 @@ final class StorageColumns {
 
     private StorageColumns() {}
 
-    static TablePrinter volumes() {
+    static TablePrinter forVolumes() {
         return TablePrinterBuilder.withNameColumn()
-                .text(
+                .textColumn(
                         "Capacity",
                         "The capacity of the volume.",
                         v -> Cells.textOr("0", v, "spec", "capacity", "storage"))
-                .text(
+                .textColumn(
                         "Access Modes",
                         "The access modes of the volume.",
-                        v -> accessModes(Cells.at(v, "spec", "accessModes")))
-                .text(
+                        v -> formatAccessModes(Cells.at(v, "spec", "accessModes")))
+                .textColumn(
                         "Reclaim Policy",
                         "What happens to the volume when its claim is deleted.",
                         v -> Cells.text(v, "spec", "persistentVolumeReclaimPolicy"))
-                .text("Status", "The phase of the volume.", StorageColumns::phase)
-                .text("Claim", "The claim to which the volume is bound.", StorageColumns::claim)
-                .text("StorageClass", "The name of the StorageClass.", StorageColumns::className)
-                .text(
+                .textColumn("Status", "The phase of the volume.", StorageColumns::formatPhase)
+                .textColumn("Claim", "The claim to which the volume is bound.", StorageColumns::formatClaim)
+                .textColumn("StorageClass", "The name of the StorageClass.", StorageColumns::className)
+                .textColumn(
                         "VolumeAttributesClass",
                         "The name of the VolumeAttributesClass.",
                         v -> Cells.textOr(Cells.UNSET, v, "spec", "volumeAttributesClassName"))
-                .text("Reason", "The reason for a failure of the volume.", v -> Cells.text(v, "status", "reason"))
-                .age()
-                .wide()
-                .text(
+                .textColumn("Reason", "The reason for a failure of the volume.", v -> Cells.text(v, "status", "reason"))
+                .ageColumn()
+                .beginWideColumns()
+                .textColumn(
                         "VolumeMode",
                         "The volume mode: Filesystem or Block.",
                         v -> Cells.textOr(Cells.UNSET, v, "spec", "volumeMode"))
                 .build();
     }
 
-    static TablePrinter claims() {
+    static TablePrinter forClaims() {
         return TablePrinterBuilder.withNameColumn()
-                .text("Status", "The phase of the claim.", StorageColumns::phase)
-                .text("Volume", "The volume to which the claim is bound.", c -> Cells.text(c, "spec", "volumeName"))
-                .text(
+                .textColumn("Status", "The phase of the claim.", StorageColumns::formatPhase)
+                .textColumn(
+                        "Volume", "The volume to which the claim is bound.", c -> Cells.text(c, "spec", "volumeName"))
+                .textColumn(
                         "Capacity",
                         "The capacity of the bound volume.",
                         c -> isBound(c) ? Cells.textOr("0", c, "status", "capacity", "storage") : "")
-                .text(
+                .textColumn(
                         "Access Modes",
                         "The access modes of the bound volume.",
-                        c -> isBound(c) ? accessModes(Cells.at(c, "status", "accessModes")) : "")
-                .text("StorageClass", "The name of the requested StorageClass.", StorageColumns::className)
-                .text(
+                        c -> isBound(c) ? formatAccessModes(Cells.at(c, "status", "accessModes")) : "")
+                .textColumn("StorageClass", "The name of the requested StorageClass.", StorageColumns::className)
+                .textColumn(
                         "VolumeAttributesClass",
                         "The name of the requested VolumeAttributesClass.",
                         c -> Cells.textOr(Cells.UNSET, c, "spec", "volumeAttributesClassName"))
-                .age()
-                .wide()
-                .text(
+                .ageColumn()
+                .beginWideColumns()
+                .textColumn(
                         "VolumeMode",
                         "The requested volume mode: Filesystem or Block.",
                         c -> Cells.textOr(Cells.UNSET, c, "spec", "volumeMode"))
@@ -77,11 +78,11 @@ final class StorageColumns {
         return !Cells.text(claim, "spec", "volumeName").isEmpty();
     }
 
-    private static String phase(ObjectNode object) {
+    private static String formatPhase(ObjectNode object) {
         return Cells.isTerminating(object) ? "Terminating" : Cells.text(object, "status", "phase");
     }
 
-    private static String claim(ObjectNode volume) {
+    private static String formatClaim(ObjectNode volume) {
         JsonNode claim = Cells.at(volume, "spec", "claimRef");
         return claim.isObject() ? Cells.text(claim, "namespace") + "/" + Cells.text(claim, "name") : "";
     }
@@ -94,8 +95,8 @@ final class StorageColumns {
                 : Cells.text(object, "spec", "storageClassName");
     }
 
-    private static String accessModes(JsonNode modes) {
-        List<String> names = Cells.strings(modes);
+    private static String formatAccessModes(JsonNode modes) {
+        List<String> names = Cells.toStrings(modes);
         List<String> abbreviations = new ArrayList<>();
         Map<String, String> words = Map.of(
                 "ReadWriteOnce", "RWO", "ReadOnlyMany", "ROX", "ReadWriteMany", "RWX", "ReadWriteOncePod", "RWOP");
@@ -107,17 +108,18 @@ final class StorageColumns {
         return String.join(",", abbreviations);
     }
 
-    static TablePrinter storageClasses() {
+    static TablePrinter forStorageClasses() {
         return TablePrinterBuilder.withNameColumn(c -> nameWithDefaultMarker(
                         c,
                         "storageclass.kubernetes.io/is-default-class",
                         "storageclass.beta.kubernetes.io/is-default-class"))
-                .text("Provisioner", "The provisioner that creates the volumes.", c -> Cells.text(c, "provisioner"))
-                .text(
+                .textColumn(
+                        "Provisioner", "The provisioner that creates the volumes.", c -> Cells.text(c, "provisioner"))
+                .textColumn(
                         "ReclaimPolicy",
                         "What happens to a volume when its claim is deleted.",
                         c -> Cells.textOr("Delete", c, "reclaimPolicy"))
-                .text(
+                .textColumn(
                         "VolumeBindingMode",
                         "When volumes are provisioned and bound.",
                         c -> Cells.textOr("Immediate", c, "volumeBindingMode"))
@@ -127,15 +129,15 @@ final class StorageColumns {
                         "",
                         "Whether volumes can be expanded.",
                         (c, now) -> BooleanNode.valueOf(Cells.flag(c, "allowVolumeExpansion")))
-                .age()
+                .ageColumn()
                 .build();
     }
 
-    static TablePrinter attributesClasses() {
+    static TablePrinter forAttributesClasses() {
         return TablePrinterBuilder.withNameColumn(
                         c -> nameWithDefaultMarker(c, "volumeattributesclass.alpha.kubernetes.io/is-default-class"))
-                .text("DriverName", "The name of the CSI driver.", c -> Cells.text(c, "driverName"))
-                .age()
+                .textColumn("DriverName", "The name of the CSI driver.", c -> Cells.text(c, "driverName"))
+                .ageColumn()
                 .build();
     }
 
@@ -149,7 +151,7 @@ final class StorageColumns {
         return Cells.name(object) + (isDefault ? " (default)" : "");
     }
 
-    static TablePrinter attachments() {
+    static TablePrinter forAttachments() {
         return TablePrinterBuilder.withNameColumn()
                 .column(
                         "Attacher",
@@ -157,60 +159,60 @@ final class StorageColumns {
                         "name",
                         "The driver that attaches the volume.",
                         (a, now) -> StringNode.valueOf(Cells.text(a, "spec", "attacher")))
-                .text(
+                .textColumn(
                         "PV",
                         "The name of the PersistentVolume.",
                         a -> Cells.text(a, "spec", "source", "persistentVolumeName"))
-                .text("Node", "The node to which the volume is attached.", a -> Cells.text(a, "spec", "nodeName"))
-                .flag("Attached", "Whether the volume is attached.", a -> Cells.flag(a, "status", "attached"))
-                .age()
+                .textColumn("Node", "The node to which the volume is attached.", a -> Cells.text(a, "spec", "nodeName"))
+                .booleanColumn("Attached", "Whether the volume is attached.", a -> Cells.flag(a, "status", "attached"))
+                .ageColumn()
                 .build();
     }
 
-    static TablePrinter csiDrivers() {
+    static TablePrinter forCsiDrivers() {
         return TablePrinterBuilder.withNameColumn()
-                .flag(
+                .booleanColumn(
                         "AttachRequired",
                         "Whether volumes have to be attached.",
                         d -> Cells.at(d, "spec", "attachRequired").asBoolean(true))
-                .flag(
+                .booleanColumn(
                         "PodInfoOnMount",
                         "Whether the driver receives pod information on mount.",
                         d -> Cells.flag(d, "spec", "podInfoOnMount"))
-                .flag(
+                .booleanColumn(
                         "StorageCapacity",
                         "Whether the scheduler considers the driver's storage capacity.",
                         d -> Cells.flag(d, "spec", "storageCapacity"))
-                .text(
+                .textColumn(
                         "TokenRequests",
                         "The audiences of the service account tokens that the driver receives.",
-                        StorageColumns::audiences)
-                .flag(
+                        StorageColumns::formatAudiences)
+                .booleanColumn(
                         "RequiresRepublish",
                         "Whether volumes are republished periodically.",
                         d -> Cells.flag(d, "spec", "requiresRepublish"))
-                .text("Modes", "The supported volume lifecycle modes.", StorageColumns::modes)
-                .age()
+                .textColumn("Modes", "The supported volume lifecycle modes.", StorageColumns::formatModes)
+                .ageColumn()
                 .build();
     }
 
-    private static String audiences(ObjectNode driver) {
+    private static String formatAudiences(ObjectNode driver) {
         JsonNode requests = Cells.at(driver, "spec", "tokenRequests");
         return requests.isArray() ? Cells.join(requests, "audience") : Cells.UNSET;
     }
 
-    private static String modes(ObjectNode driver) {
+    private static String formatModes(ObjectNode driver) {
         String modes = Cells.join(Cells.at(driver, "spec", "volumeLifecycleModes"));
         return modes.isEmpty() ? Cells.NONE : modes;
     }
 
-    static TablePrinter csiNodes() {
+    static TablePrinter forCsiNodes() {
         return TablePrinterBuilder.withNameColumn()
-                .integer(
+                .integerColumn(
                         "Drivers",
                         "The number of CSI drivers on the node.",
                         n -> Cells.at(n, "spec", "drivers").size())
-                .age()
+                .ageColumn()
                 .build();
     }
 }

@@ -71,7 +71,8 @@ final class VolumeAttachmentStrategy extends KindStrategy {
         validateSource(now.get("source"), fieldValidator);
         fieldValidator.validateString(now.get("nodeName"), Names::dns1123Subdomain);
         if (!now.semanticallyEquals(Field.of(old).get("spec"))) {
-            errors.invalid(now.path(), GoStructFormat.of("VolumeAttachmentSpec", now.value()), "field is immutable");
+            errors.invalid(
+                    now.path(), GoStructFormat.format("VolumeAttachmentSpec", now.value()), "field is immutable");
         }
     }
 

@@ -100,7 +100,7 @@ final class DaemonSetStrategy extends WorkloadStrategy implements DecodingCheck 
     }
 
     private static long templateGeneration(ObjectNode object) {
-        return NumericAnnotation.of(Meta.of(object).annotations().getOrDefault(TEMPLATE_GENERATION, ""));
+        return NumericAnnotation.parseOrZero(Meta.of(object).annotations().getOrDefault(TEMPLATE_GENERATION, ""));
     }
 
     @Override
@@ -110,7 +110,7 @@ final class DaemonSetStrategy extends WorkloadStrategy implements DecodingCheck 
         Field template = spec.get("template");
         Field selectorField = spec.get("selector");
         fieldValidator.validateLabelSelector(selectorField);
-        LabelSelector selector = WorkloadRules.parse(selectorField);
+        LabelSelector selector = WorkloadRules.parseSelector(selectorField);
         if (selector != null) {
             WorkloadRules.validateMatches(selector, template, fieldValidator);
         }
@@ -136,7 +136,7 @@ final class DaemonSetStrategy extends WorkloadStrategy implements DecodingCheck 
                         .errors()
                         .notSupported(
                                 strategy.path(),
-                                GoStructFormat.of("DaemonSetUpdateStrategy", strategy.value()),
+                                GoStructFormat.format("DaemonSetUpdateStrategy", strategy.value()),
                                 List.of("RollingUpdate", "OnDelete"));
         }
     }

@@ -114,7 +114,7 @@ final class DeploymentStrategy extends WorkloadStrategy implements DecodingCheck
                         .errors()
                         .notSupported(
                                 strategy.path(),
-                                GoStructFormat.of("DeploymentStrategy", strategy.value()),
+                                GoStructFormat.format("DeploymentStrategy", strategy.value()),
                                 List.of("Recreate", "RollingUpdate"));
         }
     }

@@ -22,7 +22,7 @@ final class NumericAnnotation {
     }
 
     /** Returns the number, or 0 if the string is invalid. */
-    static long of(String text) {
+    static long parseOrZero(String text) {
         return isLong(text) ? Long.parseLong(text) : 0;
     }
 

@@ -25,10 +25,12 @@ final class ReplicaCounts {
         }
     }
 
-    static void validateAvailableAtMost(Field status, String more, String called, FieldValidator fieldValidator) {
+    static void validateAvailableAtMost(Field status, String more, String displayName, FieldValidator fieldValidator) {
         Field available = status.get("availableReplicas");
         if (available.number() > status.get(more).number()) {
-            fieldValidator.errors().invalid(available.path(), available.number(), "cannot be greater than " + called);
+            fieldValidator
+                    .errors()
+                    .invalid(available.path(), available.number(), "cannot be greater than " + displayName);
         }
     }
 

@@ -125,14 +125,15 @@ final class StatefulSetStrategy extends KindStrategy {
 
     @Override
     public void validate(ObjectNode object, FieldErrors errors) {
-        check(object, true, true, FieldValidator.into(errors));
+        validateStatefulSet(object, true, true, FieldValidator.into(errors));
     }
 
     /**
      * @param whole whether to validate the immutable fields: {@code serviceName} and {@code volumeClaimTemplates}
      * @param pods whether to validate the pod template
      */
-    private static void check(ObjectNode object, boolean whole, boolean pods, FieldValidator fieldValidator) {
+    private static void validateStatefulSet(
+            ObjectNode object, boolean whole, boolean pods, FieldValidator fieldValidator) {
         Field spec = Field.of(object).get("spec");
         validatePodManagementPolicy(spec, fieldValidator);
         validateRetention(spec.get("persistentVolumeClaimRetentionPolicy"), fieldValidator);
@@ -149,7 +150,7 @@ final class StatefulSetStrategy extends KindStrategy {
             fieldValidator.validateString(service, Names::dns1123Label);
         }
         WorkloadRules.requireSelector(spec.get("selector"), "statefulset", fieldValidator);
-        LabelSelector selector = WorkloadRules.parse(spec.get("selector"));
+        LabelSelector selector = WorkloadRules.parseSelector(spec.get("selector"));
         if (selector == null) {
             fieldValidator.invalid(spec.get("selector"), "");
         } else {
@@ -175,7 +176,7 @@ final class StatefulSetStrategy extends KindStrategy {
                             .errors()
                             .invalid(
                                     rolling.path(),
-                                    GoStructFormat.of("RollingUpdateStatefulSetStrategy", rolling.value()),
+                                    GoStructFormat.format("RollingUpdateStatefulSetStrategy", rolling.value()),
                                     "only allowed for updateStrategy 'RollingUpdate'");
                 }
             }
@@ -185,7 +186,7 @@ final class StatefulSetStrategy extends KindStrategy {
                         .errors()
                         .invalid(
                                 strategy.path(),
-                                GoStructFormat.of("StatefulSetUpdateStrategy", strategy.value()),
+                                GoStructFormat.format("StatefulSetUpdateStrategy", strategy.value()),
                                 "must be 'RollingUpdate' or 'OnDelete'");
         }
     }
@@ -240,8 +241,8 @@ final class StatefulSetStrategy extends KindStrategy {
     @Override
     public void validateUpdate(ObjectNode object, ObjectNode old, FieldErrors errors) {
         FieldErrors before = new FieldErrors();
-        check(old, false, true, FieldValidator.into(before));
-        check(object, false, before.isEmpty(), FieldValidator.into(errors));
+        validateStatefulSet(old, false, true, FieldValidator.into(before));
+        validateStatefulSet(object, false, before.isEmpty(), FieldValidator.into(errors));
         Field spec = Field.of(object).get("spec");
         ObjectNode now = Defaulting.ensureObject(object, "spec").deepCopy();
         for (String field : MUTABLE_FIELDS) {

@@ -10,42 +10,42 @@ final class WorkloadColumns {
 
     private WorkloadColumns() {}
 
-    static TablePrinter deployments() {
+    static TablePrinter forDeployments() {
         return addContainerColumns(TablePrinterBuilder.withNameColumn()
-                        .text(
+                        .textColumn(
                                 "Ready",
                                 "The number of ready and of desired replicas.",
                                 d -> Cells.integer(d, "status", "readyReplicas")
                                         + "/"
                                         + Cells.integer(d, "spec", "replicas"))
-                        .number(
+                        .numberColumn(
                                 "Up-to-date",
                                 "The number of replicas with the current template.",
                                 d -> Cells.integer(d, "status", "updatedReplicas"))
-                        .number(
+                        .numberColumn(
                                 "Available",
                                 "The number of replicas that have been ready for minReadySeconds.",
                                 d -> Cells.integer(d, "status", "availableReplicas"))
-                        .age())
-                .text(
+                        .ageColumn())
+                .textColumn(
                         "Selector",
                         "The label selector for the pods.",
                         d -> Selectors.formatOrEmpty(Cells.at(d, "spec", "selector")))
                 .build();
     }
 
-    static TablePrinter replicaSets() {
+    static TablePrinter forReplicaSets() {
         return addContainerColumns(replicaColumns())
-                .text(
+                .textColumn(
                         "Selector",
                         "The label selector for the pods.",
                         r -> Selectors.formatOrNone(Cells.at(r, "spec", "selector")))
                 .build();
     }
 
-    static TablePrinter replicationControllers() {
+    static TablePrinter forReplicationControllers() {
         return addContainerColumns(replicaColumns())
-                .text(
+                .textColumn(
                         "Selector",
                         "The label selector for the pods.",
                         r -> Cells.labels(Cells.at(r, "spec", "selector")))
@@ -54,52 +54,54 @@ final class WorkloadColumns {
 
     private static TablePrinterBuilder replicaColumns() {
         return TablePrinterBuilder.withNameColumn()
-                .integer("Desired", "The desired number of replicas.", r -> Cells.integer(r, "spec", "replicas"))
-                .integer("Current", "The current number of replicas.", r -> Cells.integer(r, "status", "replicas"))
-                .integer("Ready", "The number of ready replicas.", r -> Cells.integer(r, "status", "readyReplicas"))
-                .age();
+                .integerColumn("Desired", "The desired number of replicas.", r -> Cells.integer(r, "spec", "replicas"))
+                .integerColumn(
+                        "Current", "The current number of replicas.", r -> Cells.integer(r, "status", "replicas"))
+                .integerColumn(
+                        "Ready", "The number of ready replicas.", r -> Cells.integer(r, "status", "readyReplicas"))
+                .ageColumn();
     }
 
-    static TablePrinter statefulSets() {
+    static TablePrinter forStatefulSets() {
         return addContainerColumns(TablePrinterBuilder.withNameColumn()
-                        .text(
+                        .textColumn(
                                 "Ready",
                                 "The number of ready and of desired replicas.",
                                 s -> Cells.integer(s, "status", "readyReplicas")
                                         + "/"
                                         + Cells.integer(s, "spec", "replicas"))
-                        .age())
+                        .ageColumn())
                 .build();
     }
 
-    static TablePrinter daemonSets() {
+    static TablePrinter forDaemonSets() {
         return addContainerColumns(TablePrinterBuilder.withNameColumn()
-                        .integer(
+                        .integerColumn(
                                 "Desired",
                                 "The number of nodes that should run the pod.",
                                 d -> Cells.integer(d, "status", "desiredNumberScheduled"))
-                        .integer(
+                        .integerColumn(
                                 "Current",
                                 "The number of nodes that should run the pod and do.",
                                 d -> Cells.integer(d, "status", "currentNumberScheduled"))
-                        .integer(
+                        .integerColumn(
                                 "Ready",
                                 "The number of nodes on which the pod is ready.",
                                 d -> Cells.integer(d, "status", "numberReady"))
-                        .integer(
+                        .integerColumn(
                                 "Up-to-date",
                                 "The number of nodes that run the current template.",
                                 d -> Cells.integer(d, "status", "updatedNumberScheduled"))
-                        .integer(
+                        .integerColumn(
                                 "Available",
                                 "The number of nodes on which the pod is available.",
                                 d -> Cells.integer(d, "status", "numberAvailable"))
-                        .text(
+                        .textColumn(
                                 "Node Selector",
                                 "The node selector of the pod template.",
                                 d -> Cells.labels(Cells.at(d, "spec", "template", "spec", "nodeSelector")))
-                        .age())
-                .text(
+                        .ageColumn())
+                .textColumn(
                         "Selector",
                         "The label selector for the pods.",
                         d -> Selectors.formatOrNone(Cells.at(d, "spec", "selector")))
@@ -107,12 +109,12 @@ final class WorkloadColumns {
     }
 
     private static TablePrinterBuilder addContainerColumns(TablePrinterBuilder builder) {
-        return builder.wide()
-                .text(
+        return builder.beginWideColumns()
+                .textColumn(
                         "Containers",
                         "The names of the containers in the template.",
                         o -> Cells.join(Cells.at(o, "spec", "template", "spec", "containers"), "name"))
-                .text(
+                .textColumn(
                         "Images",
                         "The images of the containers in the template.",
                         o -> Cells.join(Cells.at(o, "spec", "template", "spec", "containers"), "image"));

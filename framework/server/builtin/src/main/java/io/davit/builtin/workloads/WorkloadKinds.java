@@ -17,14 +17,14 @@ public final class WorkloadKinds {
                         .scale()
                         .subresource("status")
                         .selectableFields("status.replicas=0")
-                        .columns(WorkloadColumns::replicationControllers)
+                        .columns(WorkloadColumns::forReplicationControllers)
                         .withStrategy(new ReplicationControllerStrategy()),
                 BuiltInKind.of("apps/v1", "DaemonSet", "daemonsets")
                         .namespaced()
                         .shortNames("ds")
                         .categories("all")
                         .subresource("status")
-                        .columns(WorkloadColumns::daemonSets)
+                        .columns(WorkloadColumns::forDaemonSets)
                         .withStrategy(new DaemonSetStrategy()),
                 BuiltInKind.of("apps/v1", "Deployment", "deployments")
                         .namespaced()
@@ -32,7 +32,7 @@ public final class WorkloadKinds {
                         .categories("all")
                         .scale()
                         .subresource("status")
-                        .columns(WorkloadColumns::deployments)
+                        .columns(WorkloadColumns::forDeployments)
                         .withStrategy(new DeploymentStrategy()),
                 BuiltInKind.of("apps/v1", "ReplicaSet", "replicasets")
                         .namespaced()
@@ -40,7 +40,7 @@ public final class WorkloadKinds {
                         .categories("all")
                         .scale()
                         .subresource("status")
-                        .columns(WorkloadColumns::replicaSets)
+                        .columns(WorkloadColumns::forReplicaSets)
                         .withStrategy(new ReplicaSetStrategy()),
                 BuiltInKind.of("apps/v1", "StatefulSet", "statefulsets")
                         .namespaced()
@@ -48,7 +48,7 @@ public final class WorkloadKinds {
                         .categories("all")
                         .scale()
                         .subresource("status")
-                        .columns(WorkloadColumns::statefulSets)
+                        .columns(WorkloadColumns::forStatefulSets)
                         .withStrategy(new StatefulSetStrategy()));
     }
 }

@@ -39,7 +39,7 @@ final class WorkloadRules {
     }
 
     /** Parses the selector; returns null if it is invalid. */
-    static @Nullable LabelSelector parse(Field selector) {
+    static @Nullable LabelSelector parseSelector(Field selector) {
         try {
             return LabelSelector.of(selector.value());
         } catch (ApiException notValid) {
@@ -50,7 +50,7 @@ final class WorkloadRules {
     /** Validates the pod template of a long-running workload. */
     static void validateTemplate(Field spec, String kind, FieldValidator fieldValidator) {
         Field template = spec.get("template");
-        LabelSelector selector = parse(spec.get("selector"));
+        LabelSelector selector = parseSelector(spec.get("selector"));
         if (selector == null) {
             fieldValidator.invalid(spec.get("selector"), "invalid label selector");
             return;
@@ -85,7 +85,7 @@ final class WorkloadRules {
     }
 
     static void validateAtMost100Percent(Field amount, FieldValidator fieldValidator) {
-        if (amount.value().isString() && isPercent(amount) && percent(amount) > 100) {
+        if (amount.value().isString() && isPercent(amount) && parsePercent(amount) > 100) {
             fieldValidator.invalid(amount, "must not be greater than 100%");
         }
     }
@@ -96,7 +96,7 @@ final class WorkloadRules {
             return amount.number();
         }
         if (isPercent(amount)) {
-            return percent(amount);
+            return parsePercent(amount);
         }
         return amount.text().matches("[-+]?[0-9]{1,18}") ? Long.parseLong(amount.text()) : 0;
     }
@@ -105,7 +105,7 @@ final class WorkloadRules {
         return Names.percent(amount.text()).isEmpty();
     }
 
-    private static long percent(Field amount) {
+    private static long parsePercent(Field amount) {
         String digits = amount.text().substring(0, amount.text().length() - 1);
         return digits.length() > 9 ? Long.MAX_VALUE : Long.parseLong(digits);
     }

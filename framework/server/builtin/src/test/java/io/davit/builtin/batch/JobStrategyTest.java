@@ -16,9 +16,9 @@ class JobStrategyTest {
     void selectsPodsByJobUid() {
         ObjectNode job = job("'restartPolicy': 'Never'");
         assertThat(job.at("/spec/selector"))
-                .isEqualTo(tree("{'matchLabels': {'batch.kubernetes.io/controller-uid': 'u'}}"));
+                .isEqualTo(parseTree("{'matchLabels': {'batch.kubernetes.io/controller-uid': 'u'}}"));
         assertThat(job.at("/spec/template/metadata/labels"))
-                .isEqualTo(tree("{'batch.kubernetes.io/controller-uid': 'u', 'batch.kubernetes.io/job-name': 'j',"
+                .isEqualTo(parseTree("{'batch.kubernetes.io/controller-uid': 'u', 'batch.kubernetes.io/job-name': 'j',"
                         + " 'controller-uid': 'u', 'job-name': 'j'}"));
         assertThat(job.at("/metadata/labels")).isEqualTo(job.at("/spec/template/metadata/labels"));
         assertThat(problems(job)).isEmpty();
@@ -79,7 +79,7 @@ class JobStrategyTest {
     private List<String> rejectedStatusFields(String spec, String before, String after) {
         String job = "{'spec': %s, 'status': %s}";
         FieldErrors errors = new FieldErrors();
-        strategy.validateStatus(tree(job.formatted(spec, after)), tree(job.formatted(spec, before)), errors);
+        strategy.validateStatus(parseTree(job.formatted(spec, after)), parseTree(job.formatted(spec, before)), errors);
         return errors.causes().stream().map(cause -> cause.field()).toList();
     }
 
@@ -92,15 +92,15 @@ class JobStrategyTest {
     }
 
     private ObjectNode job(String podSpec) {
-        ObjectNode job =
-                tree("{'metadata': {'name': 'j', 'namespace': 'n', 'uid': 'u'}, 'spec': {'template': {'metadata': {},"
+        ObjectNode job = parseTree(
+                "{'metadata': {'name': 'j', 'namespace': 'n', 'uid': 'u'}, 'spec': {'template': {'metadata': {},"
                         + " 'spec': {'containers': [{'name': 'c', 'image': 'i'}], " + podSpec + "}}}}");
         strategy.setDefaults(job);
         strategy.prepareForCreate(job);
         return job;
     }
 
-    private static ObjectNode tree(String text) {
+    private static ObjectNode parseTree(String text) {
         return (ObjectNode) Json.parse(text.replace('\'', '"'));
     }
 }

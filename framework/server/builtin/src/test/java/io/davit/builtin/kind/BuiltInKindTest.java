@@ -48,15 +48,15 @@ class BuiltInKindTest {
         assertThat(Objects.requireNonNull(barrels.subresource("scale")).hasOwnGroupVersion())
                 .isTrue();
         SelectableField hoop = barrels.selectableFields().getFirst();
-        assertThat(hoop.value(Json.parse("{\"spec\":{\"holderIdentity\":\"ash\"}}")))
+        assertThat(hoop.valueIn(Json.parse("{\"spec\":{\"holderIdentity\":\"ash\"}}")))
                 .isEqualTo("ash");
-        assertThat(hoop.value(Json.object())).isEqualTo("oak");
+        assertThat(hoop.valueIn(Json.object())).isEqualTo("oak");
         assertThat(kind.storageVersion()).isEqualTo(new GroupVersionResource("", "v1", "barrels"));
         assertThat(barrels.storageVersionHashKind()).isEqualTo(new GroupVersionKind("", "v1", "Lease"));
     }
 
     @Test
-    void declaresTheFieldsOfAnUnpublishedKind() {
+    void derivesTheCodecAndSchemaFromDeclaredFields() {
         BuiltInKind widget = BuiltInKind.of("toys.example.com/v1", "Widget", "widgets")
                 .field("spec.size", "int32")
                 .field("spec.labels", "map[string]string")

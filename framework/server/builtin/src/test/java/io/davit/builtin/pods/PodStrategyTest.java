@@ -94,7 +94,7 @@ class PodStrategyTest {
         ObjectNode pod = pod("{'containers': [" + CONTAINER + "]}");
         pod.putObject("status").put("phase", "Running");
         strategy.prepareForCreate(pod);
-        assertThat(pod.get("status")).isEqualTo(tree("{'phase': 'Pending', 'qosClass': 'BestEffort'}"));
+        assertThat(pod.get("status")).isEqualTo(parseTree("{'phase': 'Pending', 'qosClass': 'BestEffort'}"));
     }
 
     @Test
@@ -144,7 +144,7 @@ class PodStrategyTest {
         strategy.warnEarly(pod, warnings::add);
         strategy.prepareForCreate(pod);
         assertThat(pod.at("/spec/containers/0/securityContext/appArmorProfile"))
-                .isEqualTo(tree("{'type': 'Localhost', 'localhostProfile': 'mine'}"));
+                .isEqualTo(parseTree("{'type': 'Localhost', 'localhostProfile': 'mine'}"));
         assertThat(warnings)
                 .containsExactly(
                         "metadata.annotations[container.apparmor.security.beta.kubernetes.io/c]: deprecated since"
@@ -152,7 +152,7 @@ class PodStrategyTest {
     }
 
     @Test
-    void warnsOfShadowedNames() {
+    void warnsAboutDuplicateEnvVarNames() {
         ObjectNode pod = pod("{'containers': [{'name': 'c', 'image': 'i', 'env':"
                 + " [{'name': 'A', 'value': '1'}, {'name': 'A', 'value': '2'}]}]}");
         List<String> warnings = new ArrayList<>();
@@ -164,8 +164,8 @@ class PodStrategyTest {
     }
 
     private String qosOf(String resources) {
-        ObjectNode pod =
-                tree("{'metadata': {'name': 'p'}, 'spec': {'containers': [{'name': 'c', 'image': 'i', 'resources': "
+        ObjectNode pod = parseTree(
+                "{'metadata': {'name': 'p'}, 'spec': {'containers': [{'name': 'c', 'image': 'i', 'resources': "
                         + resources + "}]}}");
         strategy.setDefaults(pod);
         strategy.prepareForCreate(pod);
@@ -175,20 +175,20 @@ class PodStrategyTest {
     private List<String> problems(ObjectNode pod) {
         FieldErrors errors = new FieldErrors();
         strategy.validate(pod, errors);
-        return errors.causes().stream().map(PodStrategyTest::text).toList();
+        return errors.causes().stream().map(PodStrategyTest::formatCause).toList();
     }
 
-    private static String text(Cause cause) {
+    private static String formatCause(Cause cause) {
         return cause.field() + ": " + cause.message();
     }
 
     private ObjectNode pod(String spec) {
-        ObjectNode pod = tree("{'metadata': {'name': 'p', 'namespace': 'n'}, 'spec': " + spec + "}");
+        ObjectNode pod = parseTree("{'metadata': {'name': 'p', 'namespace': 'n'}, 'spec': " + spec + "}");
         strategy.setDefaults(pod);
         return pod;
     }
 
-    private static ObjectNode tree(String text) {
+    private static ObjectNode parseTree(String text) {
         return (ObjectNode) Json.parse(text.replace('\'', '"'));
     }
 }

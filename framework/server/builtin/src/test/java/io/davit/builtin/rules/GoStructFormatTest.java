@@ -11,15 +11,15 @@ class GoStructFormatTest {
     @Test
     void printsFieldsInStructOrder() {
         JsonNode profile = Json.parse("{\"localhostProfile\": \"x\"}");
-        assertThat(Json.text(GoStructFormat.of("SeccompProfile", profile)))
+        assertThat(Json.text(GoStructFormat.format("SeccompProfile", profile)))
                 .isEqualTo("{\"Type\":\"\",\"LocalhostProfile\":\"x\"}");
-        assertThat(Json.text(GoStructFormat.of("SeccompProfile", null))).isEqualTo("null");
+        assertThat(Json.text(GoStructFormat.format("SeccompProfile", null))).isEqualTo("null");
     }
 
     @Test
     void printsMetadataInline() {
         JsonNode template = Json.parse("{\"metadata\": {\"labels\": {\"a\": \"b\"}}, \"spec\": {}}");
-        assertThat(Json.text(GoStructFormat.of("PodTemplateSpec", template)))
+        assertThat(Json.text(GoStructFormat.format("PodTemplateSpec", template)))
                 .startsWith("{\"labels\":{\"a\":\"b\"},\"Spec\":{\"Volumes\":null,");
     }
 

@@ -67,16 +67,17 @@ class WorkloadStrategiesTest {
     @Test
     void aReplicationControllerDefaultsFromItsTemplate() {
         KindStrategy strategy = new ReplicationControllerStrategy();
-        ObjectNode controller = tree("{'metadata': {'name': 'x', 'namespace': 'n'}, 'spec': {'template': {'metadata':"
-                + " {'labels': {'a': 'b'}}, 'spec': " + POD + "}}}");
+        ObjectNode controller =
+                parseTree("{'metadata': {'name': 'x', 'namespace': 'n'}, 'spec': {'template': {'metadata':"
+                        + " {'labels': {'a': 'b'}}, 'spec': " + POD + "}}}");
         strategy.setDefaults(controller);
-        assertThat(controller.at("/spec/selector")).isEqualTo(tree("{'a': 'b'}"));
-        assertThat(controller.at("/metadata/labels")).isEqualTo(tree("{'a': 'b'}"));
+        assertThat(controller.at("/spec/selector")).isEqualTo(parseTree("{'a': 'b'}"));
+        assertThat(controller.at("/metadata/labels")).isEqualTo(parseTree("{'a': 'b'}"));
         assertThat(controller.at("/spec/replicas").intValue()).isEqualTo(1);
     }
 
     private static ObjectNode prepareForCreate(KindStrategy strategy, String selector, String more) {
-        ObjectNode object = tree("{'metadata': {'name': 'x', 'namespace': 'n'}, 'spec': {'selector': " + selector
+        ObjectNode object = parseTree("{'metadata': {'name': 'x', 'namespace': 'n'}, 'spec': {'selector': " + selector
                 + ", 'template': {'metadata': {'labels': {'a': 'b'}}, 'spec': " + POD + "}" + more + "}}");
         strategy.setDefaults(object);
         strategy.prepareForCreate(object);
@@ -95,7 +96,7 @@ class WorkloadStrategiesTest {
                 .toList();
     }
 
-    private static ObjectNode tree(String text) {
+    private static ObjectNode parseTree(String text) {
         return (ObjectNode) Json.parse(text.replace('\'', '"'));
     }
 }

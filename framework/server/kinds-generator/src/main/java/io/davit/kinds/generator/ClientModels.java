@@ -21,7 +21,7 @@ final class ClientModels {
     private ClientModels() {}
 
     /** Returns the model class for an OpenAPI definition. */
-    static Optional<Model> of(String definition) {
+    static Optional<Model> findByDefinition(String definition) {
         return candidateClassNames(definition).stream()
                 .flatMap(name -> find(name).stream())
                 .findFirst();

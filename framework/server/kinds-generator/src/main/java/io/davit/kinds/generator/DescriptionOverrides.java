@@ -15,7 +15,7 @@ final class DescriptionOverrides {
 
     private final Map<String, String> replacements = new HashMap<>();
     private final Map<String, Map<Integer, String>> whitespace = new HashMap<>();
-    private final Set<String> unused = new HashSet<>();
+    private final Set<String> unusedOverrides = new HashSet<>();
 
     DescriptionOverrides(JsonNode overlay) {
         overlay.path("texts")
@@ -28,8 +28,8 @@ final class DescriptionOverrides {
                     .forEach(gap -> ofText.put(
                             Integer.valueOf(gap.getKey()), gap.getValue().asString()));
         });
-        unused.addAll(replacements.keySet());
-        unused.addAll(whitespace.keySet());
+        unusedOverrides.addAll(replacements.keySet());
+        unusedOverrides.addAll(whitespace.keySet());
     }
 
     static DescriptionOverrides read() throws IOException {
@@ -44,14 +44,14 @@ final class DescriptionOverrides {
         Map<Integer, String> wordGaps = whitespace.get(name);
         String corrected = replacement != null ? replacement : wordGaps != null ? withWhitespace(text, wordGaps) : text;
         if (!corrected.equals(text)) {
-            unused.remove(name);
+            unusedOverrides.remove(name);
         }
         return corrected;
     }
 
     /** Returns the overlay entries that were never looked up or have no effect. */
-    Set<String> unused() {
-        return Set.copyOf(unused);
+    Set<String> unusedOverrides() {
+        return Set.copyOf(unusedOverrides);
     }
 
     /**

@@ -39,9 +39,10 @@ final class DescriptionsTable {
         int count = 0;
         Map<String, String> forms = customTypeDescriptions(types);
         for (GoTypes.Type type : types.values()) {
-            Optional<ClientModels.Model> model = ClientModels.of(type.name());
+            Optional<ClientModels.Model> model = ClientModels.findByDefinition(type.name());
             String documented = model.map(ClientModels.Model::description).orElse(forms.getOrDefault(type.name(), ""));
-            String text = overrides.applyTo(type.name(), withParagraphs(documented, comments.message(type.name())));
+            String text =
+                    overrides.applyTo(type.name(), withParagraphs(documented, comments.messageComment(type.name())));
             Map<String, String> fields = fieldDescriptions(
                     type, types, model.map(ClientModels.Model::properties).orElse(Map.of()));
             if (!text.isEmpty() || !fields.isEmpty()) {
@@ -83,7 +84,7 @@ final class DescriptionsTable {
     private Map<String, String> customTypeDescriptions(Map<String, GoTypes.Type> types) {
         Map<String, String> forms = new TreeMap<>();
         for (GoTypes.Type type : types.values()) {
-            ClientModels.of(type.name())
+            ClientModels.findByDefinition(type.name())
                     .ifPresent(model -> model.properties()
                             .values()
                             .forEach(property -> comments.findType(property.description())
@@ -110,7 +111,7 @@ final class DescriptionsTable {
                 collect(inlined, types, to);
             }
         }
-        Map<String, String> fieldComments = comments.fields(type.name());
+        Map<String, String> fieldComments = comments.fieldComments(type.name());
         for (GoTypes.Field field : type.fields()) {
             if (!field.inline()) {
                 to.put(field.jsonName(), fieldComments.getOrDefault(field.jsonName(), ""));

@@ -19,7 +19,7 @@ final class EnumDescriptions {
 
     private final LegacyClientModels legacyModels;
     private final Map<String, Map<String, String>> overlay = new HashMap<>();
-    private final Set<String> unused = new HashSet<>();
+    private final Set<String> unusedOverlayKeys = new HashSet<>();
 
     EnumDescriptions(LegacyClientModels legacyModels, JsonNode overlay) {
         this.legacyModels = legacyModels;
@@ -30,7 +30,7 @@ final class EnumDescriptions {
                     .forEach(text -> texts.put(text.getKey(), text.getValue().asString()));
             entry.path("fields").forEach(field -> this.overlay.put(field.asString(), texts));
         }
-        unused.addAll(this.overlay.keySet());
+        unusedOverlayKeys.addAll(this.overlay.keySet());
     }
 
     /** Reads the sources on the class path and the overlay file. */
@@ -59,8 +59,8 @@ final class EnumDescriptions {
     }
 
     /** Returns the overlay fields that were never looked up, or that the client models already describe. */
-    Set<String> unused() {
-        return Set.copyOf(unused);
+    Set<String> unusedOverlayKeys() {
+        return Set.copyOf(unusedOverlayKeys);
     }
 
     private Optional<Map<String, String>> valueDescriptions(String definition, String field, Set<String> values) {
@@ -74,7 +74,7 @@ final class EnumDescriptions {
                 || values.stream()
                         .anyMatch(value ->
                                 !describeValue(overrides, value).equals(describeValue(documented.get(), value)))) {
-            unused.remove(name);
+            unusedOverlayKeys.remove(name);
         }
         return Optional.of(overrides);
     }

@@ -8,15 +8,15 @@ import java.util.Optional;
  */
 final class Paragraphs {
 
-    private final String flat;
-    private final String lines;
+    private final String flatText;
+    private final String multilineText;
     private final StringBuilder text = new StringBuilder();
     private int flatIndex;
-    private int linesIndex;
+    private int multilineIndex;
 
-    private Paragraphs(String flat, String lines) {
-        this.flat = flat;
-        this.lines = lines;
+    private Paragraphs(String flatText, String multilineText) {
+        this.flatText = flatText;
+        this.multilineText = multilineText;
     }
 
     /**
@@ -30,20 +30,20 @@ final class Paragraphs {
     }
 
     private Optional<String> read() {
-        while (flatIndex < flat.length() && linesIndex < lines.length()) {
-            String word = run(flat, flatIndex, false);
-            if (!word.equals(run(lines, linesIndex, false))) {
+        while (flatIndex < flatText.length() && multilineIndex < multilineText.length()) {
+            String word = run(flatText, flatIndex, false);
+            if (!word.equals(run(multilineText, multilineIndex, false))) {
                 return Optional.empty();
             }
             flatIndex += word.length();
-            linesIndex += word.length();
-            String blanks = run(flat, flatIndex, true);
-            String between = run(lines, linesIndex, true);
+            multilineIndex += word.length();
+            String blanks = run(flatText, flatIndex, true);
+            String between = run(multilineText, multilineIndex, true);
             flatIndex += blanks.length();
-            linesIndex += between.length();
+            multilineIndex += between.length();
             text.append(word).append(separator(blanks.length(), between));
         }
-        return flatIndex == flat.length() && linesIndex == lines.length()
+        return flatIndex == flatText.length() && multilineIndex == multilineText.length()
                 ? Optional.of(text.toString().strip())
                 : Optional.empty();
     }

@@ -29,8 +29,8 @@ final class ProtoComments {
     private static final List<String> CUSTOM_TYPES =
             List.of("io.k8s.apimachinery.pkg.util.intstr.IntOrString", "io.k8s.apimachinery.pkg.api.resource.Quantity");
 
-    private final Map<String, String> messages = new HashMap<>();
-    private final Map<String, Map<String, String>> fields = new HashMap<>();
+    private final Map<String, String> commentsByMessage = new HashMap<>();
+    private final Map<String, Map<String, String>> fieldCommentsByMessage = new HashMap<>();
 
     private ProtoComments() {}
 
@@ -44,13 +44,13 @@ final class ProtoComments {
     }
 
     /** Returns the comment on a definition such as {@code io.k8s.api.apps.v1.Deployment}; empty if there is none. */
-    String message(String definition) {
-        return messages.getOrDefault(messageName(definition), "");
+    String messageComment(String definition) {
+        return commentsByMessage.getOrDefault(messageName(definition), "");
     }
 
     /** Returns the comments on the definition's own fields, by JSON name. */
-    Map<String, String> fields(String definition) {
-        return fields.getOrDefault(messageName(definition), Map.of());
+    Map<String, String> fieldComments(String definition) {
+        return fieldCommentsByMessage.getOrDefault(messageName(definition), Map.of());
     }
 
     /**
@@ -59,11 +59,11 @@ final class ProtoComments {
      */
     Optional<String> findType(String description) {
         return CUSTOM_TYPES.stream()
-                .filter(form -> words(message(form)).equals(words(description)))
+                .filter(form -> splitWords(messageComment(form)).equals(splitWords(description)))
                 .findFirst();
     }
 
-    private static List<String> words(String text) {
+    private static List<String> splitWords(String text) {
         return List.of(text.strip().split("\\s+"));
     }
 
@@ -103,9 +103,11 @@ final class ProtoComments {
         Matcher type = CLASS.matcher(text);
         Matcher field = FIELD.matcher(text);
         if (type.find()) {
-            messages.putIfAbsent(type.group(1), join(comment));
+            commentsByMessage.putIfAbsent(type.group(1), joinLines(comment));
         } else if (!current.isEmpty() && field.find()) {
-            fields.computeIfAbsent(current, name -> new HashMap<>()).putIfAbsent(field.group(1), join(comment));
+            fieldCommentsByMessage
+                    .computeIfAbsent(current, name -> new HashMap<>())
+                    .putIfAbsent(field.group(1), joinLines(comment));
         }
     }
 
@@ -113,7 +115,7 @@ final class ProtoComments {
      * Formats comment lines as the API's descriptions do: the lines of a paragraph are joined, indented lines are kept,
      * and notes for API authors are omitted.
      */
-    private static String join(List<String> lines) {
+    private static String joinLines(List<String> lines) {
         StringBuilder text = new StringBuilder();
         for (String line : lines) {
             String stripped = line.strip();

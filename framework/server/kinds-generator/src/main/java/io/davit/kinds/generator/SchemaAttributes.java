@@ -47,13 +47,13 @@ final class SchemaAttributes {
     }
 
     List<String> requiredFields(String definition) {
-        return strings(attributes.path(sourceDefinition(definition)).path("required"));
+        return toStrings(attributes.path(sourceDefinition(definition)).path("required"));
     }
 
     /** Returns the enum values of a field; empty if any value is allowed. */
     List<String> enumValues(String definition, String field) {
         JsonNode v3 = onlyInV3.path(definition).path(field).path("enum");
-        return strings(
+        return toStrings(
                 v3.isArray()
                         ? v3
                         : attributes.path(definition).path("fields").path(field).path("enum"));
@@ -98,7 +98,7 @@ final class SchemaAttributes {
         return covers(definition) ? definition : embeddingStructs.getOrDefault(definition, definition);
     }
 
-    private static List<String> strings(JsonNode array) {
+    private static List<String> toStrings(JsonNode array) {
         List<String> texts = new ArrayList<>();
         array.forEach(element -> texts.add(element.asString()));
         return texts;

@@ -14,9 +14,9 @@ import tools.jackson.databind.node.ObjectNode;
  */
 final class TypesTable {
 
-    static final int ALIAS = 0;
-    static final int CUSTOM = 1;
-    static final int STRUCT = 2;
+    static final int ALIAS_TAG = 0;
+    static final int CUSTOM_TAG = 1;
+    static final int STRUCT_TAG = 2;
 
     private final SchemaAttributes attributes;
     private final StringPool pool = new StringPool();
@@ -46,9 +46,9 @@ final class TypesTable {
     }
 
     private void write(GoTypes.Type type, DataOutputStream out) throws IOException {
-        out.writeByte(type.custom() ? CUSTOM : type.underlying().isEmpty() ? STRUCT : ALIAS);
+        out.writeByte(type.custom() ? CUSTOM_TAG : type.underlying().isEmpty() ? STRUCT_TAG : ALIAS_TAG);
         out.writeShort(pool.intern(type.underlying()));
-        out.writeShort(pool.intern(json(attributes.ofDefinition(type.name()))));
+        out.writeShort(pool.intern(toJson(attributes.ofDefinition(type.name()))));
         Set<String> required = Set.copyOf(attributes.requiredFields(type.name()));
         out.writeShort(type.fields().size());
         for (GoTypes.Field field : type.fields()) {
@@ -58,11 +58,11 @@ final class TypesTable {
                     | (field.omitZero() ? 2 : 0)
                     | (required.contains(field.jsonName()) ? 4 : 0));
             out.writeShort(field.number());
-            out.writeShort(pool.intern(json(attributes.ofField(type.name(), field.jsonName(), field.type()))));
+            out.writeShort(pool.intern(toJson(attributes.ofField(type.name(), field.jsonName(), field.type()))));
         }
     }
 
-    private static String json(ObjectNode values) {
+    private static String toJson(ObjectNode values) {
         return values.isEmpty() ? "" : values.toString();
     }
 }

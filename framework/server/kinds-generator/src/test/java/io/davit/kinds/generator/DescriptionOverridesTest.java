@@ -26,6 +26,6 @@ class DescriptionOverridesTest {
     void keepsOtherDescriptionsAndReportsUnusedOverrides() {
         assertThat(overrides.applyTo("a.D", "A text.")).isEqualTo("A text.");
         assertThat(overrides.applyTo("a.C", "Another text.")).isEqualTo("Another text.");
-        assertThat(overrides.unused()).containsExactlyInAnyOrder("a.B", "a.C");
+        assertThat(overrides.unusedOverrides()).containsExactlyInAnyOrder("a.B", "a.C");
     }
 }

@@ -34,7 +34,7 @@ class EnumDescriptionsTest {
     }
 
     @Test
-    void listsOnlyValuesWithoutADescription() {
+    void listsEnumValuesWhenTheFieldHasNoDescription() {
         assertThat(descriptions.withValues(
                         "", "io.k8s.api.resource.v1.DeviceSubRequest", "allocationMode", List.of("All")))
                 .isEqualTo("Possible enum values:\n - `\"All\"`");
@@ -80,7 +80,7 @@ class EnumDescriptionsTest {
         SchemaAttributes attributes = SchemaAttributes.read(types.values());
         DescriptionsTable table = new DescriptionsTable(attributes, ProtoComments.read(), descriptions, overrides);
         table.write(types, OutputStream.nullOutputStream());
-        assertThat(descriptions.unused()).isEmpty();
-        assertThat(overrides.unused()).isEmpty();
+        assertThat(descriptions.unusedOverlayKeys()).isEmpty();
+        assertThat(overrides.unusedOverrides()).isEmpty();
     }
 }

@@ -13,7 +13,7 @@ class ProtoCommentsTest {
 
     @Test
     void describesObjectFields() throws IOException {
-        Map<String, String> fields = ProtoComments.read().fields(DEPLOYMENT_SPEC);
+        Map<String, String> fields = ProtoComments.read().fieldComments(DEPLOYMENT_SPEC);
 
         assertThat(fields.get("strategy"))
                 .isEqualTo("The deployment strategy to use to replace existing pods with new ones.");
@@ -21,7 +21,7 @@ class ProtoCommentsTest {
 
     @Test
     void omitsTodosAndMarkers() throws IOException {
-        assertThat(ProtoComments.read().fields(DEPLOYMENT_SPEC).values())
+        assertThat(ProtoComments.read().fieldComments(DEPLOYMENT_SPEC).values())
                 .noneMatch(text -> text.contains("+optional") || text.contains("+required"));
     }
 
@@ -34,8 +34,8 @@ class ProtoCommentsTest {
         int other = 0;
         for (GoTypes.Type type :
                 GoTypes.parse(Overlay.readLines("go-types.txt")).values()) {
-            Map<String, String> fields = comments.fields(type.name());
-            Map<String, ClientModels.Property> told = ClientModels.of(type.name())
+            Map<String, String> fields = comments.fieldComments(type.name());
+            Map<String, ClientModels.Property> told = ClientModels.findByDefinition(type.name())
                     .map(ClientModels.Model::properties)
                     .orElse(Map.of());
             for (Map.Entry<String, ClientModels.Property> field : told.entrySet()) {

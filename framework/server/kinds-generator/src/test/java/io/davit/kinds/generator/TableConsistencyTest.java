@@ -100,7 +100,7 @@ class TableConsistencyTest {
         List<String> missing = new ArrayList<>();
         for (GoTypes.Type type : types.values()) {
             if (attributes.covers(type.name()) && !type.fields().isEmpty()) {
-                Optional<ClientModels.Model> model = ClientModels.of(type.name());
+                Optional<ClientModels.Model> model = ClientModels.findByDefinition(type.name());
                 if (model.isEmpty()) {
                     missing.add(type.name());
                     continue;

@@ -75,7 +75,7 @@ final class BodyKinds {
         }
         for (String field : TYPE_META_FIELDS) {
             if (field.equalsIgnoreCase(name)) {
-                throw unrecognized(
+                throw unrecognizedKindError(
                         expected,
                         MISSING_KIND_MESSAGE + "json: cannot unmarshal " + goType(value) + " into Go struct field ."
                                 + field + " of type string",
@@ -105,13 +105,13 @@ final class BodyKinds {
                     + ") does not match the expected API version (" + expected.apiVersion() + ")");
         }
         if (!isRegistered(table, actual)) {
-            throw mismatch(
+            throw kindMismatchError(
                     expected,
                     actual,
                     "no kind \"" + actual.kind() + "\" is registered for version \"" + actual.apiVersion()
                             + "\" in scheme \"pkg/runtime/scheme.go:111\"");
         }
-        throw mismatch(
+        throw kindMismatchError(
                 expected,
                 actual,
                 "converting (" + actual.version() + "." + actual.kind() + ") to (" + internalPackage(expected.group())
@@ -156,7 +156,7 @@ final class BodyKinds {
         try {
             return GroupVersion.parse(apiVersion);
         } catch (IllegalArgumentException e) {
-            throw unrecognized(expected, "unexpected GroupVersion string: " + apiVersion, body);
+            throw unrecognizedKindError(expected, "unexpected GroupVersion string: " + apiVersion, body);
         }
     }
 
@@ -165,14 +165,14 @@ final class BodyKinds {
         return group.isEmpty() ? "core" : dot < 0 ? group : group.substring(0, dot);
     }
 
-    private static ApiException mismatch(GroupVersionKind expected, GroupVersionKind actual, String reason) {
+    private static ApiException kindMismatchError(GroupVersionKind expected, GroupVersionKind actual, String reason) {
         return ApiException.badRequest(actual.kind() + " in version \"" + actual.version()
                 + "\" cannot be handled as a " + expected.kind() + ": " + reason);
     }
 
-    static ApiException unrecognized(GroupVersionKind expected, String reason, byte[] body) {
+    static ApiException unrecognizedKindError(GroupVersionKind expected, String reason, byte[] body) {
         return ApiException.badRequest("the object provided is unrecognized (must be of type " + expected.kind() + "): "
-                + reason + " (" + summary(body) + ")");
+                + reason + " (" + summarizeBody(body) + ")");
     }
 
     /** Describes the body's JSON syntax error. */
@@ -210,7 +210,7 @@ final class BodyKinds {
     }
 
     /** Returns the start of a body for an error message: as text if it is a JSON object, otherwise in hexadecimal. */
-    private static String summary(byte[] body) {
+    private static String summarizeBody(byte[] body) {
         if (body.length == 0) {
             return "<empty>";
         }

@@ -9,7 +9,7 @@ final class GoBytes {
     private GoBytes() {}
 
     /** Returns the canonical encoding, or null if the string is not valid Base64. */
-    static @Nullable String canonical(String text) {
+    static @Nullable String canonicalize(String text) {
         String stripped = text.indexOf('\n') < 0 && text.indexOf('\r') < 0
                 ? text
                 : text.replace("\n", "").replace("\r", "");
@@ -25,10 +25,10 @@ final class GoBytes {
     }
 
     /**
-     * Returns the error for a string that {@link #canonical} rejects, with the offset of the first invalid byte or
+     * Returns the error for a string that {@link #canonicalize} rejects, with the offset of the first invalid byte or
      * incomplete group.
      */
-    static String problem(String text) {
+    static String findDecodingError(String text) {
         int inGroup = 0;
         for (int i = 0; i < text.length(); i++) {
             char c = text.charAt(i);

@@ -76,14 +76,14 @@ public final class KindCodec {
                 String problem = parser.nextToken() == null
                         ? BodyKinds.nonObjectRootMessage(first)
                         : BodyKinds.syntaxProblem(body);
-                throw BodyKinds.unrecognized(expectedKind, BodyKinds.MISSING_KIND_MESSAGE + problem, body);
+                throw BodyKinds.unrecognizedKindError(expectedKind, BodyKinds.MISSING_KIND_MESSAGE + problem, body);
             }
             TypedReader reader = new TypedReader(parser);
             ObjectNode object = read(reader, body);
             if (parser.nextToken() != null) {
                 throw invalidJsonError(body);
             }
-            return finish(object, reader, body, List.of());
+            return finishDecoding(object, reader, body, List.of());
         } catch (JacksonException e) {
             throw invalidJsonError(body);
         }
@@ -95,7 +95,7 @@ public final class KindCodec {
         try {
             yaml = YamlBody.read(body);
         } catch (YamlBody.InvalidYamlException e) {
-            throw BodyKinds.unrecognized(expectedKind, e.message(), body);
+            throw BodyKinds.unrecognizedKindError(expectedKind, e.message(), body);
         }
         return decodeTree(yaml.root(), body, yaml.problems());
     }
@@ -134,7 +134,7 @@ public final class KindCodec {
 
     /** Like {@link #normalize}, for an object that is not stored yet, in which an empty list does not become null. */
     public void normalizeUnstored(ObjectNode object) {
-        Normalization.SENT.normalize(object, type);
+        Normalization.UNSTORED.normalize(object, type);
     }
 
     /** Returns a decoded object with its fields in the order of the Go structs, and unknown fields last. */
@@ -158,7 +158,7 @@ public final class KindCodec {
     private Decoded decodeTree(JsonNode tree, byte @Nullable [] body, List<String> previous) {
         byte[] source = body == null ? Json.bytes(tree) : body;
         if (!tree.isObject() && !tree.isNull()) {
-            throw BodyKinds.unrecognized(
+            throw BodyKinds.unrecognizedKindError(
                     expectedKind,
                     BodyKinds.MISSING_KIND_MESSAGE + BodyKinds.nonObjectRootMessage(tree.asToken()),
                     source);
@@ -169,7 +169,7 @@ public final class KindCodec {
         try (JsonParser parser = Json.parser(tree)) {
             parser.nextToken();
             TypedReader reader = new TypedReader(parser);
-            return finish(read(reader, source), reader, source, previous);
+            return finishDecoding(read(reader, source), reader, source, previous);
         }
     }
 
@@ -184,7 +184,7 @@ public final class KindCodec {
         }
     }
 
-    private Decoded finish(ObjectNode object, TypedReader reader, byte[] body, List<String> previous) {
+    private Decoded finishDecoding(ObjectNode object, TypedReader reader, byte[] body, List<String> previous) {
         DecodingError problem = reader.typeError();
         if (problem != null) {
             BodyKinds.checkTypeMeta(expectedKind, body);
@@ -220,8 +220,8 @@ public final class KindCodec {
     }
 
     /** Creates the error for a body in another encoding whose header cannot be parsed. */
-    public ApiException unrecognized(String reason, byte[] body) {
-        return BodyKinds.unrecognized(expectedKind, reason, body);
+    public ApiException unrecognizedKindError(String reason, byte[] body) {
+        return BodyKinds.unrecognizedKindError(expectedKind, reason, body);
     }
 
     /** Creates the error for a body of this kind that cannot be decoded. */
@@ -241,8 +241,8 @@ public final class KindCodec {
     }
 
     /** Creates the error for a body that is not JSON or does not declare its kind. */
-    public static ApiException unrecognized(GroupVersionKind kind, String reason, byte[] body) {
-        return BodyKinds.unrecognized(kind, reason, body);
+    public static ApiException unrecognizedKindError(GroupVersionKind kind, String reason, byte[] body) {
+        return BodyKinds.unrecognizedKindError(kind, reason, body);
     }
 
     /**
@@ -252,7 +252,7 @@ public final class KindCodec {
      */
     public static GroupVersionKind declaredKind(GroupVersionKind expected, JsonNode root, byte[] body) {
         if (!root.isObject() && !root.isNull()) {
-            throw BodyKinds.unrecognized(
+            throw BodyKinds.unrecognizedKindError(
                     expected, BodyKinds.MISSING_KIND_MESSAGE + BodyKinds.nonObjectRootMessage(root.asToken()), body);
         }
         BodyKinds.checkTypeMeta(expected, root, body);
@@ -269,11 +269,11 @@ public final class KindCodec {
         } catch (ApiException e) {
             // Reported below, with kube-apiserver's message.
         }
-        throw unrecognized(expected, BodyKinds.MISSING_KIND_MESSAGE + BodyKinds.syntaxProblem(body), body);
+        throw unrecognizedKindError(expected, BodyKinds.MISSING_KIND_MESSAGE + BodyKinds.syntaxProblem(body), body);
     }
 
     private ApiException invalidJsonError(byte[] body) {
-        return BodyKinds.unrecognized(
+        return BodyKinds.unrecognizedKindError(
                 expectedKind, BodyKinds.MISSING_KIND_MESSAGE + BodyKinds.syntaxProblem(body), body);
     }
 }

@@ -21,9 +21,9 @@ enum Normalization {
      * omitempty} stays a list instead of becoming null. Inside atomic lists, an empty list or map differs from an
      * absent one.
      */
-    SENT,
+    UNSTORED,
     /** The form inside an atomic list of an object that is not stored yet. */
-    LISTED;
+    IN_ATOMIC_LIST;
 
     void normalize(ObjectNode object, StructType type) {
         int unseen = object.size();
@@ -31,9 +31,10 @@ enum Normalization {
             JsonNode value = unseen == 0 ? null : object.get(field.name());
             unseen -= value == null ? 0 : 1;
             if (value == null || isEmpty(value, field.type())) {
-                write(object, field, value);
+                normalizeEmptyField(object, field, value);
             } else {
-                Normalization below = this == SENT && value.isArray() && isAtomicList(field) ? LISTED : this;
+                Normalization below =
+                        this == UNSTORED && value.isArray() && isAtomicList(field) ? IN_ATOMIC_LIST : this;
                 below.normalizeChildren(value, field.type());
             }
         }
@@ -83,9 +84,9 @@ enum Normalization {
         };
     }
 
-    private void write(ObjectNode object, Field field, @Nullable JsonNode value) {
+    private void normalizeEmptyField(ObjectNode object, Field field, @Nullable JsonNode value) {
         JsonNode zero = ZeroValues.ofField(field);
-        boolean retained = this == LISTED || (this == SENT && zero != null);
+        boolean retained = this == IN_ATOMIC_LIST || (this == UNSTORED && zero != null);
         if (retained && value != null && value.isContainer()) {
             return;
         }

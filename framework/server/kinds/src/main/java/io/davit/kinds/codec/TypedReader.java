@@ -42,7 +42,7 @@ final class TypedReader {
     private boolean suppressErrors;
     private final StringBuilder path = new StringBuilder();
     private final List<String> fieldStack = new ArrayList<>();
-    private @Nullable StructType context;
+    private @Nullable StructType currentStruct;
     private @Nullable DecodingError typeError;
 
     TypedReader(JsonParser parser) {
@@ -177,8 +177,8 @@ final class TypedReader {
                 values[i] = object.get(fields.get(i).name());
             }
         }
-        StructType outer = context;
-        context = type;
+        StructType outer = currentStruct;
+        currentStruct = type;
         int length = path.length();
         while (parser.nextToken() == JsonToken.PROPERTY_NAME) {
             String name = parser.currentName();
@@ -202,7 +202,7 @@ final class TypedReader {
             }
             path.setLength(length);
         }
-        context = outer;
+        currentStruct = outer;
         return toObject(fields, values);
     }
 
@@ -265,11 +265,11 @@ final class TypedReader {
             last = name;
             path.setLength(length);
         }
-        return sorted ? object : sorted(object);
+        return sorted ? object : withSortedKeys(object);
     }
 
     /** Sorts a map by key, as Go does when serializing. */
-    private static ObjectNode sorted(ObjectNode object) {
+    private static ObjectNode withSortedKeys(ObjectNode object) {
         TreeMap<String, JsonNode> ordered = new TreeMap<>();
         object.properties().forEach(member -> ordered.put(member.getKey(), member.getValue()));
         ObjectNode sorted = Json.object();
@@ -282,9 +282,9 @@ final class TypedReader {
             case VALUE_NULL -> null;
             case VALUE_STRING -> {
                 String text = parser.getString();
-                String canonical = GoBytes.canonical(text);
+                String canonical = GoBytes.canonicalize(text);
                 if (canonical == null) {
-                    recordError(new DecodingError.Malformed(GoBytes.problem(text)));
+                    recordError(new DecodingError.Malformed(GoBytes.findDecodingError(text)));
                     yield null;
                 }
                 yield StringNode.valueOf(canonical);
@@ -428,7 +428,7 @@ final class TypedReader {
     }
 
     private DecodingError wrongType(String found, String type) {
-        StructType owner = context;
+        StructType owner = currentStruct;
         String location = owner == null ? "" : owner.simpleName() + "." + String.join(".", fieldStack);
         return new DecodingError.WrongType(found, location, type);
     }

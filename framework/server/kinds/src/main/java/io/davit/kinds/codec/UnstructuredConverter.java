@@ -48,7 +48,7 @@ final class UnstructuredConverter {
             case GoType.Basic basic -> convertBasic(value, basic);
             case StructType struct -> {
                 if (!(value instanceof ObjectNode object)) {
-                    throw new TypeMismatchException("cannot restore struct from: " + kind(value));
+                    throw new TypeMismatchException("cannot restore struct from: " + goKindName(value));
                 }
                 convertStruct(object, struct);
                 yield object;
@@ -72,7 +72,7 @@ final class UnstructuredConverter {
 
     private static JsonNode convertList(JsonNode value, GoType.ListOf type) {
         if (!(value instanceof ArrayNode array)) {
-            throw new TypeMismatchException("cannot restore slice from " + kind(value));
+            throw new TypeMismatchException("cannot restore slice from " + goKindName(value));
         }
         for (int i = 0; i < array.size(); i++) {
             array.set(i, convertValue(array.get(i), type.element()));
@@ -82,7 +82,7 @@ final class UnstructuredConverter {
 
     private static JsonNode convertMap(JsonNode value, GoType.MapOf type) {
         if (!(value instanceof ObjectNode object)) {
-            throw new TypeMismatchException("cannot restore map from " + kind(value));
+            throw new TypeMismatchException("cannot restore map from " + goKindName(value));
         }
         object.properties().forEach(member -> member.setValue(convertValue(member.getValue(), type.value())));
         return object;
@@ -90,12 +90,14 @@ final class UnstructuredConverter {
 
     private static JsonNode convertBytes(JsonNode value) {
         if (value.isString()) {
-            String problem = GoBytes.canonical(value.stringValue()) == null ? GoBytes.problem(value.stringValue()) : "";
+            String problem = GoBytes.canonicalize(value.stringValue()) == null
+                    ? GoBytes.findDecodingError(value.stringValue())
+                    : "";
             if (!problem.isEmpty()) {
                 throw new TypeMismatchException("error decoding from json: " + problem);
             }
         } else if (!value.isArray()) {
-            throw new TypeMismatchException("cannot restore slice from " + kind(value));
+            throw new TypeMismatchException("cannot restore slice from " + goKindName(value));
         }
         return value;
     }
@@ -161,7 +163,7 @@ final class UnstructuredConverter {
         return new TypeMismatchException("unrecognized type: " + kind);
     }
 
-    private static String kind(JsonNode value) {
+    private static String goKindName(JsonNode value) {
         return switch (value.getNodeType()) {
             case ARRAY -> "slice";
             case STRING -> "string";

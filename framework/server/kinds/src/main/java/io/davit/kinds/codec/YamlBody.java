@@ -52,7 +52,7 @@ public final class YamlBody {
     /** The anchors of the collections that are currently open. */
     private final Set<String> openAnchors = new HashSet<>();
 
-    private final List<String> duplicates = new ArrayList<>();
+    private final List<String> duplicateKeyErrors = new ArrayList<>();
     private @Nullable Event lastEvent;
     private JsonNode root = NullNode.getInstance();
     private int line;
@@ -106,7 +106,7 @@ public final class YamlBody {
     }
 
     private static Iterator<Event> parse(byte[] text) throws InvalidYamlException {
-        String characters = YamlCharset.of(text);
+        String characters = YamlCharset.decode(text);
         if (FlowDepth.exceeds(Json.MAX_DEPTH, characters)) {
             throw new InvalidYamlException(TOO_DEEP);
         }
@@ -122,12 +122,12 @@ public final class YamlBody {
 
     /** Returns at most one message, which lists the duplicate keys. The last value of each wins. */
     public List<String> problems() {
-        return duplicates.isEmpty() ? List.of() : List.of(Decoded.yamlProblem(duplicates));
+        return duplicateKeyErrors.isEmpty() ? List.of() : List.of(Decoded.yamlProblem(duplicateKeyErrors));
     }
 
     /** Returns the duplicate keys, each with the line of its second value. */
-    public List<String> duplicates() {
-        return List.copyOf(duplicates);
+    public List<String> duplicateKeyErrors() {
+        return List.copyOf(duplicateKeyErrors);
     }
 
     /** Returns the one-based line on which the document starts. */
@@ -152,7 +152,7 @@ public final class YamlBody {
      * Returns the next event and enforces the depth limits, even for skipped content, because parsing time grows with
      * the depth of flow-style collections.
      */
-    private Event next() throws InvalidYamlException {
+    private Event nextEvent() throws InvalidYamlException {
         lastEvent = events.next();
         if (lastEvent instanceof CollectionStartEvent start) {
             depth++;
@@ -171,10 +171,10 @@ public final class YamlBody {
 
     private boolean nextDocument() throws InvalidYamlException {
         while (events.hasNext()) {
-            Event event = next();
+            Event event = nextEvent();
             if (event.getEventId() == Event.ID.DocumentStart) {
                 try {
-                    Event first = next();
+                    Event first = nextEvent();
                     line = first.getStartMark().map(Mark::getLine).orElse(0) + 1;
                     root = readNode(first);
                 } catch (InvalidYamlException e) {
@@ -194,7 +194,7 @@ public final class YamlBody {
      * Reads to the end of the document, because a syntax error anywhere in it takes precedence over semantic errors.
      */
     private void skipToDocumentEnd() throws InvalidYamlException {
-        while (events.hasNext() && next().getEventId() != Event.ID.DocumentEnd) {
+        while (events.hasNext() && nextEvent().getEventId() != Event.ID.DocumentEnd) {
             // Only syntax errors matter here.
         }
     }
@@ -242,43 +242,43 @@ public final class YamlBody {
     }
 
     private ArrayNode readSequence(SequenceStartEvent start) throws InvalidYamlException {
-        enter(start);
+        openAnchor(start);
         ArrayNode array = Json.array();
-        for (Event event = next(); event.getEventId() != Event.ID.SequenceEnd; event = next()) {
+        for (Event event = nextEvent(); event.getEventId() != Event.ID.SequenceEnd; event = nextEvent()) {
             array.add(readNode(event));
         }
-        leave(start, array);
+        closeAnchor(start, array);
         return array;
     }
 
     private ObjectNode readMapping(MappingStartEvent start) throws InvalidYamlException {
-        enter(start);
+        openAnchor(start);
         ObjectNode object = Json.object();
         ObjectNode merged = Json.object();
-        for (Event event = next(); event.getEventId() != Event.ID.MappingEnd; event = next()) {
+        for (Event event = nextEvent(); event.getEventId() != Event.ID.MappingEnd; event = nextEvent()) {
             if (event instanceof ScalarEvent key && isMergeKey(key)) {
-                merge(readNode(next()), merged);
+                merge(readNode(nextEvent()), merged);
                 continue;
             }
             JsonNode keyNode = readNode(event);
-            String key = key(keyNode);
-            Event value = next();
+            String key = keyToString(keyNode);
+            Event value = nextEvent();
             if (object.has(key)) {
                 int line = value.getStartMark().map(Mark::getLine).orElse(0) + 1;
-                duplicates.add("line " + line + ": key " + Json.text(keyNode) + " already set in map");
+                duplicateKeyErrors.add("line " + line + ": key " + Json.text(keyNode) + " already set in map");
             }
             object.set(key, readNode(value));
         }
         merged.properties().forEach(member -> object.putIfAbsent(member.getKey(), member.getValue()));
-        leave(start, object);
+        closeAnchor(start, object);
         return object;
     }
 
-    private void enter(CollectionStartEvent start) {
+    private void openAnchor(CollectionStartEvent start) {
         start.getAnchor().map(Anchor::getValue).ifPresent(openAnchors::add);
     }
 
-    private void leave(CollectionStartEvent start, JsonNode read) {
+    private void closeAnchor(CollectionStartEvent start, JsonNode read) {
         start.getAnchor().map(Anchor::getValue).ifPresent(openAnchors::remove);
         registerAnchor(start, read);
     }
@@ -300,12 +300,12 @@ public final class YamlBody {
         }
     }
 
-    private String key(JsonNode key) throws InvalidYamlException {
+    private String keyToString(JsonNode key) throws InvalidYamlException {
         if (key.isContainer()) {
             throw new InvalidYamlException("yaml: invalid map key: " + YamlKey.format(key));
         }
         if (key.isNull()) {
-            JsonNode value = readNode(next());
+            JsonNode value = readNode(nextEvent());
             String formatted = value.isNull() ? "<nil>" : value.isString() ? value.asString() : YamlKey.format(value);
             throw new InvalidYamlException("unsupported map key of type: %!s(<nil>), key: <nil>, value: " + formatted);
         }
@@ -317,16 +317,16 @@ public final class YamlBody {
         if (tag == null) {
             return event.getScalarStyle() == ScalarStyle.PLAIN
                     ? YamlScalar.resolvePlain(event.getValue())
-                    : YamlScalar.text(event.getValue());
+                    : YamlScalar.stringNode(event.getValue());
         }
         return switch (tag) {
-            case CORE_TAG_PREFIX + "binary" -> YamlScalar.binary(event.getValue());
+            case CORE_TAG_PREFIX + "binary" -> YamlScalar.resolveBinary(event.getValue());
             case CORE_TAG_PREFIX + "bool",
                     CORE_TAG_PREFIX + "int",
                     CORE_TAG_PREFIX + "float",
                     CORE_TAG_PREFIX + "null" ->
                 YamlScalar.resolveTagged(event.getValue(), tag.substring(CORE_TAG_PREFIX.length()));
-            default -> YamlScalar.text(event.getValue());
+            default -> YamlScalar.stringNode(event.getValue());
         };
     }
 }

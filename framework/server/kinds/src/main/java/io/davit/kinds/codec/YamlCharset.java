@@ -15,7 +15,7 @@ final class YamlCharset {
     /**
      * @throws YamlBody.InvalidYamlException with the message of libyaml's reader
      */
-    static String of(byte[] bytes) throws YamlBody.InvalidYamlException {
+    static String decode(byte[] bytes) throws YamlBody.InvalidYamlException {
         int first = bytes.length < 2 ? 0 : (bytes[0] & 0xff) << 8 | (bytes[1] & 0xff);
         String text = first == 0xFEFF || first == 0xFFFE ? decodeUtf16(bytes, first == 0xFEFF) : decodeUtf8(bytes);
         int start = 0;
@@ -73,7 +73,7 @@ final class YamlCharset {
             if (at + width > bytes.length) {
                 throw new YamlBody.InvalidYamlException("yaml: incomplete UTF-8 octet sequence");
             }
-            check(codePoint(bytes, at, width), width);
+            validateCodePoint(codePoint(bytes, at, width), width);
             at += width;
         }
         return new String(bytes, StandardCharsets.UTF_8);
@@ -105,7 +105,7 @@ final class YamlCharset {
         return code;
     }
 
-    private static void check(int code, int width) throws YamlBody.InvalidYamlException {
+    private static void validateCodePoint(int code, int width) throws YamlBody.InvalidYamlException {
         int required = code < 0x80 ? 1 : code < 0x800 ? 2 : code < 0x10000 ? 3 : 4;
         if (width != required) {
             throw new YamlBody.InvalidYamlException("yaml: invalid length of a UTF-8 sequence");

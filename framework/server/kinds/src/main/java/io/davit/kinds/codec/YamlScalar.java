@@ -29,14 +29,14 @@ final class YamlScalar {
 
     private YamlScalar() {}
 
-    static JsonNode text(String value) {
+    static JsonNode stringNode(String value) {
         return StringNode.valueOf(Unicode.text(value));
     }
 
-    static JsonNode binary(String value) throws YamlBody.InvalidYamlException {
+    static JsonNode resolveBinary(String value) throws YamlBody.InvalidYamlException {
         try {
             byte[] bytes = Base64.getDecoder().decode(value.replaceAll("\\s", ""));
-            return text(new String(bytes, StandardCharsets.UTF_8));
+            return stringNode(new String(bytes, StandardCharsets.UTF_8));
         } catch (IllegalArgumentException e) {
             throw new YamlBody.InvalidYamlException("yaml: !!binary value contains invalid base64 data");
         }
@@ -63,24 +63,24 @@ final class YamlScalar {
         }
         char first = value.charAt(0);
         if (first != '-' && first != '+' && first != '.' && (first < '0' || first > '9')) {
-            return text(value);
+            return stringNode(value);
         }
         if (NOT_FINITE.matcher(value).matches()) {
-            throw new YamlBody.InvalidYamlException("json: unsupported value: " + notFinite(value));
+            throw new YamlBody.InvalidYamlException("json: unsupported value: " + formatNonFinite(value));
         }
-        JsonNode number = value.length() > MAX_DIGITS ? null : number(value);
-        return number == null ? text(value) : number;
+        JsonNode number = value.length() > MAX_DIGITS ? null : resolveNumber(value);
+        return number == null ? stringNode(value) : number;
     }
 
-    private static String notFinite(String value) {
+    private static String formatNonFinite(String value) {
         return value.endsWith("n") || value.endsWith("N") ? "NaN" : value.startsWith("-") ? "-Inf" : "+Inf";
     }
 
-    private static @Nullable JsonNode number(String value) {
+    private static @Nullable JsonNode resolveNumber(String value) {
         String stripped = value.replace("_", "");
         BigInteger integer = parseInteger(stripped);
         if (integer != null && (integer.bitLength() < 64 || (integer.signum() > 0 && integer.bitLength() == 64))) {
-            return integer(integer);
+            return resolveInteger(integer);
         }
         if (!FLOAT.matcher(stripped).matches()) {
             return null;
@@ -91,11 +91,11 @@ final class YamlScalar {
         }
         boolean plain = number == Math.rint(number) && Math.abs(number) < 1e21;
         return plain
-                ? integer(new BigDecimal(number).toBigInteger())
+                ? resolveInteger(new BigDecimal(number).toBigInteger())
                 : Json.mapper().getNodeFactory().numberNode(number);
     }
 
-    private static JsonNode integer(BigInteger value) {
+    private static JsonNode resolveInteger(BigInteger value) {
         return value.bitLength() < 32
                 ? JsonNodeFactory.instance.numberNode(value.intValueExact())
                 : value.bitLength() < 64

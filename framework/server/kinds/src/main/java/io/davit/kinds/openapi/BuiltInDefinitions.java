@@ -22,17 +22,17 @@ import tools.jackson.databind.node.ObjectNode;
 /** Collects the built-in definitions that an OpenAPI document references, transitively. */
 final class BuiltInDefinitions {
 
-    static final String META = "io.k8s.apimachinery.pkg.apis.meta.v1.";
-    static final String PATCH = META + "Patch";
+    static final String META_PREFIX = "io.k8s.apimachinery.pkg.apis.meta.v1.";
+    static final String PATCH_DEFINITION = META_PREFIX + "Patch";
 
     /** The kinds that are registered in every group and version, and list them all. */
-    private static final Set<String> COMMON_KINDS = Set.of(META + "DeleteOptions", META + "WatchEvent");
+    private static final Set<String> COMMON_KINDS = Set.of(META_PREFIX + "DeleteOptions", META_PREFIX + "WatchEvent");
 
     private final Dialect dialect;
     private final List<GroupVersion> groupVersions;
     private final TypeTable types = TypeTable.get();
     private final Map<String, ObjectNode> definitions = new TreeMap<>();
-    private final Deque<String> pending = new ArrayDeque<>();
+    private final Deque<String> pendingDefinitions = new ArrayDeque<>();
 
     /**
      * @param groupVersions the group versions that the document covers
@@ -44,16 +44,16 @@ final class BuiltInDefinitions {
 
     /** Returns the {@code $ref} value of a definition, and adds the definition to {@link #all}. */
     String reference(String definition) {
-        if (!definitions.containsKey(definition) && !pending.contains(definition)) {
-            pending.add(definition);
+        if (!definitions.containsKey(definition) && !pendingDefinitions.contains(definition)) {
+            pendingDefinitions.add(definition);
         }
         return dialect.reference(definition);
     }
 
     /** Returns all definitions referenced so far, by name. */
     ObjectNode all() {
-        while (!pending.isEmpty()) {
-            String name = pending.remove();
+        while (!pendingDefinitions.isEmpty()) {
+            String name = pendingDefinitions.remove();
             if (!definitions.containsKey(name)) {
                 definitions.put(name, definition(name));
             }
@@ -66,16 +66,16 @@ final class BuiltInDefinitions {
     private ObjectNode definition(String name) {
         StructType struct = types.struct(name);
         if (struct != null) {
-            return struct(struct);
+            return structSchema(struct);
         }
-        return name.equals(PATCH)
-                ? describe(StaticDescriptions.PATCH).put("type", "object")
-                : customSchema((GoType.Custom) types.type(name));
+        return name.equals(PATCH_DEFINITION)
+                ? schemaWithDescription(StaticDescriptions.PATCH).put("type", "object")
+                : customSchema((GoType.Custom) types.resolveType(name));
     }
 
-    private ObjectNode struct(StructType type) {
-        Descriptions.Description texts = Descriptions.get().of(type.name());
-        ObjectNode schema = describe(texts.text());
+    private ObjectNode structSchema(StructType type) {
+        Descriptions.Description texts = Descriptions.get().forDefinition(type.name());
+        ObjectNode schema = schemaWithDescription(texts.text());
         schema.put("type", "object");
         ArrayNode required = Json.array();
         Map<String, ObjectNode> properties = new TreeMap<>();
@@ -83,7 +83,7 @@ final class BuiltInDefinitions {
             if (field.required()) {
                 required.add(field.name());
             }
-            properties.put(field.name(), property(field, texts.field(field.name())));
+            properties.put(field.name(), propertySchema(field, texts.field(field.name())));
         }
         if (!required.isEmpty()) {
             schema.set("required", required);
@@ -109,14 +109,14 @@ final class BuiltInDefinitions {
             allVersions.add(new GroupVersion("", "v1"));
             allVersions.addAll(groupVersions);
             ArrayNode kinds = schema.putArray("x-kubernetes-group-version-kind");
-            allVersions.forEach(groupVersion -> kinds.add(KindExtension.node(groupVersion.kind(type.simpleName()))));
+            allVersions.forEach(groupVersion -> kinds.add(KindExtension.toJson(groupVersion.kind(type.simpleName()))));
         } else if (attributes.path("kind").isObject()) {
             schema.putArray("x-kubernetes-group-version-kind").add(attributes.path("kind"));
         }
     }
 
-    private ObjectNode property(Field field, String text) {
-        ObjectNode schema = describe(text);
+    private ObjectNode propertySchema(Field field, String text) {
+        ObjectNode schema = schemaWithDescription(text);
         JsonNode attributes = field.attributes();
         addTypeKeywords(field.type(), attributes, schema, true);
         if (attributes.has("format")) {
@@ -130,19 +130,19 @@ final class BuiltInDefinitions {
         if (values.isArray()) {
             schema.set("enum", values);
         }
-        copy(attributes, "listMapKeys", schema, "x-kubernetes-list-map-keys");
-        copy(attributes, "listType", schema, "x-kubernetes-list-type");
-        copy(attributes, "mapType", schema, "x-kubernetes-map-type");
-        copy(attributes, "patchMergeKey", schema, "x-kubernetes-patch-merge-key");
-        copy(attributes, "patchStrategy", schema, "x-kubernetes-patch-strategy");
+        copyAttribute(attributes, "listMapKeys", schema, "x-kubernetes-list-map-keys");
+        copyAttribute(attributes, "listType", schema, "x-kubernetes-list-type");
+        copyAttribute(attributes, "mapType", schema, "x-kubernetes-map-type");
+        copyAttribute(attributes, "patchMergeKey", schema, "x-kubernetes-patch-merge-key");
+        copyAttribute(attributes, "patchStrategy", schema, "x-kubernetes-patch-strategy");
         return schema.size() == 1 && schema.has("allOf")
                 ? (ObjectNode) schema.path("allOf").path(0)
                 : schema;
     }
 
-    private static void copy(JsonNode attributes, String fact, ObjectNode schema, String name) {
-        if (attributes.has(fact)) {
-            schema.set(name, attributes.path(fact));
+    private static void copyAttribute(JsonNode attributes, String attribute, ObjectNode schema, String name) {
+        if (attributes.has(attribute)) {
+            schema.set(name, attributes.path(attribute));
         }
     }
 
@@ -156,10 +156,10 @@ final class BuiltInDefinitions {
             case GoType.Basic basic -> addPrimitiveType(basic.primitive(), schema);
             case GoType.Bytes ignored -> schema.put("type", "string").put("format", "byte");
             case GoType.ListOf list ->
-                schema.put("type", "array").set("items", element(list.element(), attributes.path("elementEnum")));
+                schema.put("type", "array").set("items", elementSchema(list.element(), attributes.path("elementEnum")));
             case GoType.MapOf map ->
                 schema.put("type", "object")
-                        .set("additionalProperties", element(map.value(), attributes.path("elementEnum")));
+                        .set("additionalProperties", elementSchema(map.value(), attributes.path("elementEnum")));
             case StructType struct -> {
                 if (dialect == Dialect.V3) {
                     schema.putObject("default");
@@ -184,7 +184,7 @@ final class BuiltInDefinitions {
         }
     }
 
-    private ObjectNode element(GoType type, JsonNode values) {
+    private ObjectNode elementSchema(GoType type, JsonNode values) {
         ObjectNode schema = Json.object();
         addTypeKeywords(type, values, schema, false);
         if (dialect == Dialect.V3) {
@@ -213,8 +213,9 @@ final class BuiltInDefinitions {
     }
 
     private ObjectNode customSchema(GoType.Custom type) {
-        String text = Descriptions.get().of(type.name()).text();
-        ObjectNode schema = describe(text.isEmpty() ? StaticDescriptions.of(type.encoding()) : text);
+        String text = Descriptions.get().forDefinition(type.name()).text();
+        ObjectNode schema =
+                schemaWithDescription(text.isEmpty() ? StaticDescriptions.descriptionOf(type.encoding()) : text);
         boolean v3 = dialect == Dialect.V3;
         switch (type.encoding()) {
             case TIME, MICRO_TIME -> schema.put("type", "string").put("format", "date-time");
@@ -246,7 +247,7 @@ final class BuiltInDefinitions {
         }
     }
 
-    private static ObjectNode describe(String text) {
+    private static ObjectNode schemaWithDescription(String text) {
         ObjectNode schema = Json.object();
         if (!text.isEmpty()) {
             schema.put("description", text);

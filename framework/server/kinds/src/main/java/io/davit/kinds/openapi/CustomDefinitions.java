@@ -28,18 +28,18 @@ final class CustomDefinitions {
      * Returns the definition name, such as {@code com.example.stable.v1.CronTab} for the group {@code
      * stable.example.com}.
      */
-    static String name(GroupVersionKind kind) {
+    static String definitionName(GroupVersionKind kind) {
         List<String> group = new ArrayList<>(List.of(kind.group().split("\\.")));
         Collections.reverse(group);
         return String.join(".", group) + "." + kind.version() + "." + kind.kind();
     }
 
     static String listName(ResourceDefinition definition) {
-        return name(definition.groupVersion().kind(definition.listKind()));
+        return definitionName(definition.groupVersion().kind(definition.listKind()));
     }
 
     ObjectNode objectSchema(ResourceDefinition definition) {
-        builtIn.reference(BuiltInDefinitions.META + "ObjectMeta");
+        builtIn.reference(BuiltInDefinitions.META_PREFIX + "ObjectMeta");
         ObjectNode schema = dialect == Dialect.V2
                 ? CustomSchemas.v2(definition.describedSchema(), definition.kind())
                 : CustomSchemas.v3(definition.describedSchema(), definition.kind());
@@ -60,10 +60,10 @@ final class CustomDefinitions {
         ObjectNode items = properties.putObject("items");
         items.put("description", "List of " + definition.plural() + ". More info: " + StaticDescriptions.CONVENTIONS);
         items.put("type", "array");
-        items.putObject("items").put("$ref", dialect.reference(name(definition.kind())));
+        items.putObject("items").put("$ref", dialect.reference(definitionName(definition.kind())));
         properties.set("kind", stringSchema(StaticDescriptions.KIND));
         properties.set("metadata", reference(StaticDescriptions.LIST_METADATA, "ListMeta"));
-        schema.putArray("x-kubernetes-group-version-kind").add(KindExtension.node(listKind));
+        schema.putArray("x-kubernetes-group-version-kind").add(KindExtension.toJson(listKind));
         addSelectableFields(definition, schema);
         return schema;
     }
@@ -79,7 +79,7 @@ final class CustomDefinitions {
     }
 
     private ObjectNode reference(String description, String metaType) {
-        String reference = builtIn.reference(BuiltInDefinitions.META + metaType);
+        String reference = builtIn.reference(BuiltInDefinitions.META_PREFIX + metaType);
         ObjectNode schema = Json.object().put("description", description);
         if (dialect == Dialect.V3) {
             schema.putArray("allOf").addObject().put("$ref", reference);

@@ -15,7 +15,7 @@ import tools.jackson.databind.node.ObjectNode;
 /** Assembles an OpenAPI document from paths and the definitions that they reference. */
 final class DocumentWriter {
 
-    private static final String META = BuiltInDefinitions.META;
+    private static final String META_PREFIX = BuiltInDefinitions.META_PREFIX;
     private static final List<String> MEDIA_TYPES =
             List.of("application/json", "application/yaml", "application/vnd.kubernetes.protobuf");
 
@@ -41,36 +41,38 @@ final class DocumentWriter {
 
     /** Adds the discovery path of a group version, such as {@code /apis/apps/v1/}. */
     void writeGroupVersion(GroupVersion groupVersion) {
-        String id = "get" + OperationNames.groupVersion(groupVersion) + "APIResources";
+        String id = "get" + OperationNames.groupVersionIdPart(groupVersion) + "APIResources";
         String tag = OperationNames.tag(groupVersion);
         addDiscoveryPath(
                 ResourceOperations.path(groupVersion) + "/",
                 id,
                 tag,
                 "get available resources",
-                META + "APIResourceList");
+                META_PREFIX + "APIResourceList");
     }
 
     void writeGroup(String group) {
-        String id = "get" + OperationNames.group(group) + "APIGroup";
+        String id = "get" + OperationNames.groupIdPart(group) + "APIGroup";
         addDiscoveryPath(
                 "/apis/" + group + "/",
                 id,
                 OperationNames.groupTag(group),
                 "get information of a group",
-                META + "APIGroup");
+                META_PREFIX + "APIGroup");
     }
 
     void writeCore() {
-        addDiscoveryPath("/api/", "getCoreAPIVersions", "core", "get available API versions", META + "APIVersions");
+        addDiscoveryPath(
+                "/api/", "getCoreAPIVersions", "core", "get available API versions", META_PREFIX + "APIVersions");
     }
 
     void writeGroups() {
-        addDiscoveryPath("/apis/", "getAPIVersions", "apis", "get available API versions", META + "APIGroupList");
+        addDiscoveryPath(
+                "/apis/", "getAPIVersions", "apis", "get available API versions", META_PREFIX + "APIGroupList");
     }
 
     void writeVersion() {
-        add(
+        addPath(
                 "/version/",
                 "version",
                 List.of(new Operation(
@@ -81,22 +83,24 @@ final class DocumentWriter {
                         null,
                         List.of(),
                         null,
-                        List.of(new Response("200", "OK", "io.k8s.apimachinery.pkg.version.Info"), unauthorized()),
+                        List.of(
+                                new Response("200", "OK", "io.k8s.apimachinery.pkg.version.Info"),
+                                unauthorizedResponse()),
                         List.of("application/json"),
                         List.of("application/json"))));
     }
 
     void writeResource(ResourceDefinition definition) {
-        if (definition.custom()) {
-            customDefinitions.put(CustomDefinitions.name(definition.kind()), custom.objectSchema(definition));
+        if (definition.isCustomResource()) {
+            customDefinitions.put(CustomDefinitions.definitionName(definition.kind()), custom.objectSchema(definition));
             customDefinitions.put(CustomDefinitions.listName(definition), custom.listSchema(definition));
         }
         String tag = OperationNames.tag(definition.groupVersion());
-        ResourceOperations.of(definition).forEach((path, operations) -> add(path, tag, operations));
+        ResourceOperations.operationsByPath(definition).forEach((path, operations) -> addPath(path, tag, operations));
     }
 
     private void addDiscoveryPath(String path, String id, String tag, String description, String definition) {
-        add(
+        addPath(
                 path,
                 tag,
                 List.of(new Operation(
@@ -107,16 +111,16 @@ final class DocumentWriter {
                         null,
                         List.of(),
                         null,
-                        List.of(new Response("200", "OK", definition), unauthorized()),
+                        List.of(new Response("200", "OK", definition), unauthorizedResponse()),
                         MEDIA_TYPES,
                         MEDIA_TYPES)));
     }
 
-    private static Response unauthorized() {
+    private static Response unauthorizedResponse() {
         return new Response("401", "Unauthorized", "");
     }
 
-    private void add(String path, String tag, List<Operation> operations) {
+    private void addPath(String path, String tag, List<Operation> operations) {
         output.set(path, paths.write(operations, tag));
     }
 

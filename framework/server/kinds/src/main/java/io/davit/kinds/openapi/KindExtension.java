@@ -9,7 +9,7 @@ final class KindExtension {
 
     private KindExtension() {}
 
-    static ObjectNode node(GroupVersionKind kind) {
+    static ObjectNode toJson(GroupVersionKind kind) {
         return Json.object().put("group", kind.group()).put("kind", kind.kind()).put("version", kind.version());
     }
 }

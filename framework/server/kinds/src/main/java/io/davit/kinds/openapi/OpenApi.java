@@ -119,7 +119,9 @@ public final class OpenApi {
 
     /** Returns the built-in resources. Unlike custom resources, they also get paths for their groups and versions. */
     private static List<ResourceDefinition> builtInResources(List<ResourceDefinition> definitions) {
-        return definitions.stream().filter(definition -> !definition.custom()).toList();
+        return definitions.stream()
+                .filter(definition -> !definition.isCustomResource())
+                .toList();
     }
 
     private static void reuseOrAdd(
@@ -152,7 +154,7 @@ public final class OpenApi {
                         .map(OpenApi::fingerprint)
                         .toList()
                         .toString());
-        return definition.custom()
+        return definition.isCustomResource()
                 ? names
                         + definition.selectableFields()
                         + definition.describedSchema().source()

@@ -8,11 +8,11 @@ final class OperationNames {
     private OperationNames() {}
 
     /** Returns a name such as {@code CoreV1}, {@code RbacAuthorizationV1} or {@code StableExampleComV1}. */
-    static String groupVersion(GroupVersion groupVersion) {
-        return group(groupVersion.group()) + capitalize(groupVersion.version());
+    static String groupVersionIdPart(GroupVersion groupVersion) {
+        return groupIdPart(groupVersion.group()) + capitalize(groupVersion.version());
     }
 
-    static String group(String group) {
+    static String groupIdPart(String group) {
         StringBuilder name = new StringBuilder();
         for (String part : shortGroup(group).split("[.-]")) {
             name.append(capitalize(part));
@@ -26,7 +26,7 @@ final class OperationNames {
     }
 
     static String groupTag(String group) {
-        String name = group(group);
+        String name = groupIdPart(group);
         return Character.toLowerCase(name.charAt(0)) + name.substring(1);
     }
 

@@ -61,12 +61,12 @@ final class OperationParameters {
         return queryOf(TypeTable.get().metaStruct(kind), List.of(fields)::contains);
     }
 
-    private static List<Parameter> queryOf(StructType type, Predicate<String> desired) {
-        Descriptions.Description texts = Descriptions.get().of(type.name());
+    private static List<Parameter> queryOf(StructType type, Predicate<String> filter) {
+        Descriptions.Description texts = Descriptions.get().forDefinition(type.name());
         List<Parameter> parameters = new ArrayList<>();
         for (Field field : type.fields()) {
-            if (desired.test(field.name())) {
-                QueryTypes.of(field.type())
+            if (filter.test(field.name())) {
+                QueryTypes.parameterType(field.type())
                         .ifPresent(is -> parameters.add(Parameter.query(field.name(), is, texts.field(field.name()))));
             }
         }

@@ -35,15 +35,15 @@ final class PathWriter {
         operations.forEach(operation -> shared.retainAll(operation.parameters()));
         ObjectNode path = Json.object();
         for (Operation operation : operations) {
-            path.set(operation.method(), operation(operation, shared, tag));
+            path.set(operation.method(), operationNode(operation, shared, tag));
         }
         if (!shared.isEmpty()) {
-            path.set("parameters", parameters(shared, null));
+            path.set("parameters", parametersNode(shared, null));
         }
         return path;
     }
 
-    private ObjectNode operation(Operation operation, List<Parameter> shared, String tag) {
+    private ObjectNode operationNode(Operation operation, List<Parameter> shared, String tag) {
         ObjectNode node = Json.object();
         node.putArray("tags").add(tag);
         node.put("description", operation.description());
@@ -58,11 +58,11 @@ final class PathWriter {
         }
         boolean bodyIsParameter = dialect == Dialect.V2 && body != null;
         if (!operationParameters.isEmpty() || bodyIsParameter) {
-            node.set("parameters", parameters(operationParameters, bodyIsParameter ? body : null));
+            node.set("parameters", parametersNode(operationParameters, bodyIsParameter ? body : null));
         }
         if (dialect == Dialect.V3 && body != null) {
             ObjectNode request = node.putObject("requestBody");
-            request.set("content", content(operation.consumes(), body.definition()));
+            request.set("content", contentNode(operation.consumes(), body.definition()));
             if (body.required()) {
                 request.put("required", true);
             }
@@ -75,7 +75,7 @@ final class PathWriter {
             node.put("x-kubernetes-action", operation.action());
         }
         if (operation.kind() != null) {
-            node.set("x-kubernetes-group-version-kind", KindExtension.node(operation.kind()));
+            node.set("x-kubernetes-group-version-kind", KindExtension.toJson(operation.kind()));
         }
         return node;
     }
@@ -85,20 +85,20 @@ final class PathWriter {
         return sharedParameters.all();
     }
 
-    private ArrayNode parameters(List<Parameter> parameters, Operation.@Nullable Body body) {
+    private ArrayNode parametersNode(List<Parameter> parameters, Operation.@Nullable Body body) {
         ArrayNode array = Json.array();
         if (body != null) {
             ObjectNode node = array.addObject().put("name", "body").put("in", "body");
             if (body.required()) {
                 node.put("required", true);
             }
-            node.set("schema", schema(body.definition()));
+            node.set("schema", schemaNode(body.definition()));
         }
         parameters.stream()
                 .sorted(Comparator.comparing(Parameter::name).thenComparing(Parameter::in))
                 .forEach(parameter ->
                         array.add(dialect == Dialect.V2 ? v2Parameter(parameter) : v3Parameter(parameter)));
-        return dialect == Dialect.V2 ? sharedParameters.share(array) : array;
+        return dialect == Dialect.V2 ? sharedParameters.replaceWithReferences(array) : array;
     }
 
     private static ObjectNode v2Parameter(Parameter parameter) {
@@ -127,23 +127,23 @@ final class PathWriter {
         ObjectNode node = Json.object().put("description", response.description());
         if (!response.definition().isEmpty()) {
             if (dialect == Dialect.V2) {
-                node.set("schema", schema(response.definition()));
+                node.set("schema", schemaNode(response.definition()));
             } else {
-                node.set("content", content(produces, response.definition()));
+                node.set("content", contentNode(produces, response.definition()));
             }
         }
         return node;
     }
 
-    private ObjectNode content(List<String> mediaTypes, String definition) {
+    private ObjectNode contentNode(List<String> mediaTypes, String definition) {
         ObjectNode content = Json.object();
         for (String mediaType : new TreeSet<>(mediaTypes)) {
-            content.putObject(mediaType).set("schema", schema(definition));
+            content.putObject(mediaType).set("schema", schemaNode(definition));
         }
         return content;
     }
 
-    private ObjectNode schema(String definition) {
+    private ObjectNode schemaNode(String definition) {
         return definition.equals("string")
                 ? Json.object().put("type", "string")
                 : Json.object().put("$ref", reference.apply(definition));

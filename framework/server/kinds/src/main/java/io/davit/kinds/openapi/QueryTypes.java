@@ -12,7 +12,7 @@ final class QueryTypes {
      * Returns the parameter type, or empty if the type is not documented as a query parameter. A list has its element's
      * type, because it is sent by repeating the parameter.
      */
-    static Optional<String> of(GoType type) {
+    static Optional<String> parameterType(GoType type) {
         return switch (type) {
             case GoType.Basic basic ->
                 Optional.of(
@@ -22,8 +22,8 @@ final class QueryTypes {
                             case FLOAT64 -> "number";
                             case STRING -> "string";
                         });
-            case GoType.Pointer pointer -> of(pointer.target());
-            case GoType.ListOf list -> of(list.element());
+            case GoType.Pointer pointer -> parameterType(pointer.target());
+            case GoType.ListOf list -> parameterType(list.element());
             default -> Optional.empty();
         };
     }

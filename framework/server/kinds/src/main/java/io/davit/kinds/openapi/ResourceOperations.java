@@ -29,9 +29,9 @@ import java.util.Set;
 /** Derives the paths and operations of a resource from its verbs and subresources. */
 final class ResourceOperations {
 
-    private static final String STATUS = BuiltInDefinitions.META + "Status";
-    private static final String DELETE_OPTIONS = BuiltInDefinitions.META + "DeleteOptions";
-    private static final String WATCH_EVENT = BuiltInDefinitions.META + "WatchEvent";
+    private static final String STATUS_DEFINITION = BuiltInDefinitions.META_PREFIX + "Status";
+    private static final String DELETE_OPTIONS = BuiltInDefinitions.META_PREFIX + "DeleteOptions";
+    private static final String WATCH_EVENT = BuiltInDefinitions.META_PREFIX + "WatchEvent";
 
     private static final List<String> ANY_MEDIA_TYPE = List.of("*/*");
     private static final List<String> JSON_OR_YAML = List.of("application/json", "application/yaml");
@@ -47,19 +47,20 @@ final class ResourceOperations {
         this.definition = definition;
         GroupVersion groupVersion = definition.groupVersion();
         this.prefix = path(groupVersion);
-        if (definition.custom()) {
-            objectDefinition = CustomDefinitions.name(definition.kind());
+        if (definition.isCustomResource()) {
+            objectDefinition = CustomDefinitions.definitionName(definition.kind());
             listDefinition = CustomDefinitions.listName(definition);
         } else {
-            objectDefinition = builtIn(definition.kind());
-            listDefinition = definition.allows("list") ? builtIn(groupVersion.kind(definition.listKind())) : "";
+            objectDefinition = builtInDefinitionName(definition.kind());
+            listDefinition =
+                    definition.allows("list") ? builtInDefinitionName(groupVersion.kind(definition.listKind())) : "";
         }
     }
 
     /** Returns the operations by path. */
-    static Map<String, List<Operation>> of(ResourceDefinition definition) {
+    static Map<String, List<Operation>> operationsByPath(ResourceDefinition definition) {
         ResourceOperations operations = new ResourceOperations(definition);
-        operations.collect();
+        operations.collectOperations();
         return operations.paths;
     }
 
@@ -69,7 +70,7 @@ final class ResourceOperations {
                 : "/apis/" + groupVersion.group() + "/" + groupVersion.version();
     }
 
-    static String builtIn(GroupVersionKind kind) {
+    static String builtInDefinitionName(GroupVersionKind kind) {
         StructType type = TypeTable.get().kind(kind);
         if (type == null) {
             throw new IllegalArgumentException("unknown built-in kind " + kind);
@@ -77,7 +78,7 @@ final class ResourceOperations {
         return type.name();
     }
 
-    private void collect() {
+    private void collectOperations() {
         boolean namespaced = definition.namespaced();
         String plural = definition.plural();
         String scope = namespaced ? "/namespaces/{namespace}/" : "/";
@@ -88,21 +89,21 @@ final class ResourceOperations {
                 prefix + scope + plural + "/{name}", concat(pathParameters, nameParameter(definition.kind())));
         if (namespaced && definition.allows("list")) {
             String name = "list" + groupVersionName() + kind() + "ForAllNamespaces";
-            add(prefix + "/" + plural, read("get", name, "list", LIST, listDefinition, true));
+            addOperation(prefix + "/" + plural, readOperation("get", name, "list", LIST, listDefinition, true));
         }
         for (Subresource subresource : definition.subresources().values()) {
             addSubresource(prefix + scope + plural + "/{name}/" + subresource.name(), pathParameters, subresource);
         }
-        if (definition.allows("watch") && !definition.custom()) {
+        if (definition.allows("watch") && !definition.isCustomResource()) {
             addWatches(scope, pathParameters);
         }
     }
 
     private void addCollection(String path, List<Parameter> pathParameters) {
         if (definition.allows("list")) {
-            add(
+            addOperation(
                     path,
-                    read(
+                    readOperation(
                             "get",
                             "list" + operationIdSuffix(),
                             "list",
@@ -111,9 +112,9 @@ final class ResourceOperations {
                             true));
         }
         if (definition.allows("create")) {
-            add(
+            addOperation(
                     path,
-                    create(
+                    createOperation(
                             "create" + operationIdSuffix(),
                             "",
                             definition.kind(),
@@ -124,19 +125,31 @@ final class ResourceOperations {
             String name = "delete" + groupVersionName() + "Collection" + (definition.namespaced() ? "Namespaced" : "")
                     + kind();
             // For custom resources, Kubernetes documents the list parameters here.
-            List<Parameter> parameters = concat(definition.custom() ? LIST : DELETE_COLLECTION, pathParameters);
-            add(path, delete(name, "deletecollection", parameters, List.of(response("200", "OK", STATUS))));
+            List<Parameter> parameters =
+                    concat(definition.isCustomResource() ? LIST : DELETE_COLLECTION, pathParameters);
+            addOperation(
+                    path,
+                    deleteOperation(
+                            name, "deletecollection", parameters, List.of(response("200", "OK", STATUS_DEFINITION))));
         }
     }
 
     private void addItemOperations(String path, List<Parameter> pathParameters) {
         if (definition.allows("get")) {
-            add(path, read("get", "read" + operationIdSuffix(), "get", read(pathParameters), objectDefinition, false));
+            addOperation(
+                    path,
+                    readOperation(
+                            "get",
+                            "read" + operationIdSuffix(),
+                            "get",
+                            readParameters(pathParameters),
+                            objectDefinition,
+                            false));
         }
         if (definition.allows("update")) {
-            add(
+            addOperation(
                     path,
-                    replace(
+                    replaceOperation(
                             "replace" + operationIdSuffix(),
                             "",
                             definition.kind(),
@@ -144,13 +157,19 @@ final class ResourceOperations {
                             concat(WRITE, pathParameters)));
         }
         if (definition.allows("delete")) {
-            String responseSchema = definition.documentsDeletedObject() ? objectDefinition : STATUS;
+            String responseSchema = definition.documentsDeletedObject() ? objectDefinition : STATUS_DEFINITION;
             List<Response> responses =
                     List.of(response("200", "OK", responseSchema), response("202", "Accepted", responseSchema));
-            add(path, delete("delete" + operationIdSuffix(), "delete", concat(DELETE, pathParameters), responses));
+            addOperation(
+                    path,
+                    deleteOperation(
+                            "delete" + operationIdSuffix(), "delete", concat(DELETE, pathParameters), responses));
         }
         if (definition.allows("patch")) {
-            add(path, patch("patch" + operationIdSuffix(), "", definition.kind(), objectDefinition, pathParameters));
+            addOperation(
+                    path,
+                    patchOperation(
+                            "patch" + operationIdSuffix(), "", definition.kind(), objectDefinition, pathParameters));
         }
     }
 
@@ -163,25 +182,29 @@ final class ResourceOperations {
             return;
         }
         boolean isMainKind = kind.equals(definition.kind());
-        String content = isMainKind ? objectDefinition : builtIn(kind);
+        String content = isMainKind ? objectDefinition : builtInDefinitionName(kind);
         // All operations of a custom resource name its own kind, regardless of their request and response kinds.
-        GroupVersionKind gvk = definition.custom() ? definition.kind() : kind;
+        GroupVersionKind gvk = definition.isCustomResource() ? definition.kind() : kind;
         List<Parameter> all = concat(pathParameters, nameParameter(gvk));
         if (subresource.verbs().contains("get")) {
-            add(path, get(subresource, "read" + operationIdSuffix() + suffix, gvk, content, all));
+            addOperation(path, getOperation(subresource, "read" + operationIdSuffix() + suffix, gvk, content, all));
         }
         if (subresource.verbs().contains("update")) {
-            add(path, replace("replace" + operationIdSuffix() + suffix, name, gvk, content, concat(WRITE, all)));
+            addOperation(
+                    path,
+                    replaceOperation("replace" + operationIdSuffix() + suffix, name, gvk, content, concat(WRITE, all)));
         }
         if (subresource.verbs().contains("create")) {
-            add(path, create("create" + operationIdSuffix() + suffix, name, gvk, content, concat(WRITE, all)));
+            addOperation(
+                    path,
+                    createOperation("create" + operationIdSuffix() + suffix, name, gvk, content, concat(WRITE, all)));
         }
         if (subresource.verbs().contains("patch")) {
-            add(path, patch("patch" + operationIdSuffix() + suffix, name, gvk, content, all));
+            addOperation(path, patchOperation("patch" + operationIdSuffix() + suffix, name, gvk, content, all));
         }
     }
 
-    private Operation get(
+    private Operation getOperation(
             Subresource subresource,
             String name,
             GroupVersionKind kind,
@@ -189,7 +212,7 @@ final class ResourceOperations {
             List<Parameter> pathParameters) {
         boolean log = subresource.name().equals("log");
         List<String> produces = new ArrayList<>(mediaTypes());
-        List<Parameter> parameters = new ArrayList<>(read(pathParameters));
+        List<Parameter> parameters = new ArrayList<>(readParameters(pathParameters));
         if (log) {
             produces.addFirst("text/plain");
             parameters.addAll(queryOf(kind.groupVersion().kind("PodLogOptions")));
@@ -202,7 +225,7 @@ final class ResourceOperations {
                 kind,
                 concat(parameters, PRETTY),
                 null,
-                ok(response("200", "OK", log ? "string" : content)),
+                withUnauthorizedResponse(response("200", "OK", log ? "string" : content)),
                 consumedMediaTypes(),
                 produces);
     }
@@ -225,10 +248,10 @@ final class ResourceOperations {
         }
         for (String method : methods) {
             String name = "connect" + groupVersionName() + OperationNames.capitalize(method) + scopedKind() + suffix;
-            add(path, connectOperation(method, name, to, kind, parameters));
+            addOperation(path, connectOperation(method, name, to, kind, parameters));
             if (verbs.contains("delete")) {
                 List<Parameter> withPath = concat(parameters, Parameter.path("path", StaticDescriptions.PATH));
-                add(path + "/{path}", connectOperation(method, name + "WithPath", to, kind, withPath));
+                addOperation(path + "/{path}", connectOperation(method, name + "WithPath", to, kind, withPath));
             }
         }
     }
@@ -243,13 +266,13 @@ final class ResourceOperations {
                 kind,
                 parameters,
                 null,
-                ok(response("200", "OK", "string")),
+                withUnauthorizedResponse(response("200", "OK", "string")),
                 ANY_MEDIA_TYPE,
                 ANY_MEDIA_TYPE);
     }
 
-    private List<Parameter> read(List<Parameter> pathParameters) {
-        return definition.custom() ? concat(READ_CUSTOM, pathParameters) : pathParameters;
+    private List<Parameter> readParameters(List<Parameter> pathParameters) {
+        return definition.isCustomResource() ? concat(READ_CUSTOM, pathParameters) : pathParameters;
     }
 
     private static Parameter nameParameter(GroupVersionKind kind) {
@@ -261,20 +284,22 @@ final class ResourceOperations {
         String watch = prefix + "/watch";
         if (definition.allows("get")) {
             List<Parameter> parameters = concat(concat(LIST, pathParameters), nameParameter(definition.kind()));
-            add(watch + scope + plural + "/{name}", watch("watch" + operationIdSuffix(), "watch", parameters));
+            addOperation(
+                    watch + scope + plural + "/{name}",
+                    watchOperation("watch" + operationIdSuffix(), "watch", parameters));
         }
         if (definition.allows("list")) {
-            add(
+            addOperation(
                     watch + scope + plural,
-                    watch("watch" + operationIdSuffix() + "List", "watchlist", concat(LIST, pathParameters)));
+                    watchOperation("watch" + operationIdSuffix() + "List", "watchlist", concat(LIST, pathParameters)));
             if (definition.namespaced()) {
                 String name = "watch" + groupVersionName() + kind() + "ListForAllNamespaces";
-                add(watch + "/" + plural, watch(name, "watchlist", LIST));
+                addOperation(watch + "/" + plural, watchOperation(name, "watchlist", LIST));
             }
         }
     }
 
-    private Operation watch(String name, String action, List<Parameter> parameters) {
+    private Operation watchOperation(String name, String action, List<Parameter> parameters) {
         return new Operation(
                 "get",
                 name,
@@ -288,25 +313,25 @@ final class ResourceOperations {
                 definition.kind(),
                 concat(parameters, PRETTY),
                 null,
-                ok(response("200", "OK", WATCH_EVENT)),
+                withUnauthorizedResponse(response("200", "OK", WATCH_EVENT)),
                 ANY_MEDIA_TYPE,
                 streamingMediaTypes());
     }
 
-    private Operation read(
+    private Operation readOperation(
             String method, String name, String action, List<Parameter> parameters, String content, boolean streams) {
         return new Operation(
                 method,
                 name,
                 action.equals("list")
-                        ? (definition.allows("watch") && !definition.custom() ? "list or watch" : "list")
+                        ? (definition.allows("watch") && !definition.isCustomResource() ? "list or watch" : "list")
                                 + " objects of kind " + kind()
                         : "read the specified " + kind(),
                 action,
                 definition.kind(),
                 concat(parameters, PRETTY),
                 null,
-                ok(response("200", "OK", content)),
+                withUnauthorizedResponse(response("200", "OK", content)),
                 consumedMediaTypes(),
                 streams ? streamingMediaTypes() : mediaTypes());
     }
@@ -314,26 +339,27 @@ final class ResourceOperations {
     /**
      * @param subresource the subresource name; empty for the main resource
      */
-    private Operation create(
+    private Operation createOperation(
             String name, String subresource, GroupVersionKind kind, String content, List<Parameter> parameters) {
-        List<Response> responses = ok(
+        List<Response> responses = withUnauthorizedResponse(
                 response("200", "OK", content),
                 response("201", "Created", content),
                 response("202", "Accepted", content));
         String description = subresource.isEmpty()
                 ? "create " + OperationNames.withArticle(kind.kind())
                 : "create " + subresource + " of " + OperationNames.withArticle(kind());
-        return write("post", name, description, "post", kind, content, parameters, responses);
+        return writeOperation("post", name, description, "post", kind, content, parameters, responses);
     }
 
-    private Operation replace(
+    private Operation replaceOperation(
             String name, String subresource, GroupVersionKind kind, String content, List<Parameter> parameters) {
-        List<Response> responses = ok(response("200", "OK", content), response("201", "Created", content));
-        return write(
+        List<Response> responses =
+                withUnauthorizedResponse(response("200", "OK", content), response("201", "Created", content));
+        return writeOperation(
                 "put", name, "replace " + describeTarget(subresource), "put", kind, content, parameters, responses);
     }
 
-    private Operation write(
+    private Operation writeOperation(
             String method,
             String name,
             String description,
@@ -355,12 +381,12 @@ final class ResourceOperations {
                 mediaTypes());
     }
 
-    private Operation patch(
+    private Operation patchOperation(
             String name, String subresource, GroupVersionKind kind, String content, List<Parameter> pathParameters) {
         List<String> consumes = new ArrayList<>();
         consumes.add("application/json-patch+json");
         consumes.add("application/merge-patch+json");
-        if (!definition.custom()) {
+        if (!definition.isCustomResource()) {
             consumes.add("application/strategic-merge-patch+json");
         }
         consumes.add("application/apply-patch+yaml");
@@ -371,15 +397,16 @@ final class ResourceOperations {
                 "patch",
                 kind,
                 concat(concat(PATCH, pathParameters), PRETTY),
-                new Body(BuiltInDefinitions.PATCH, true),
-                definition.custom()
-                        ? ok(response("200", "OK", content))
-                        : ok(response("200", "OK", content), response("201", "Created", content)),
+                new Body(BuiltInDefinitions.PATCH_DEFINITION, true),
+                definition.isCustomResource()
+                        ? withUnauthorizedResponse(response("200", "OK", content))
+                        : withUnauthorizedResponse(response("200", "OK", content), response("201", "Created", content)),
                 consumes,
                 mediaTypes());
     }
 
-    private Operation delete(String name, String action, List<Parameter> parameters, List<Response> responses) {
+    private Operation deleteOperation(
+            String name, String action, List<Parameter> parameters, List<Response> responses) {
         return new Operation(
                 "delete",
                 name,
@@ -389,20 +416,22 @@ final class ResourceOperations {
                 action,
                 definition.kind(),
                 concat(parameters, PRETTY),
-                action.equals("deletecollection") && definition.custom() ? null : new Body(DELETE_OPTIONS, false),
-                ok(responses.toArray(Response[]::new)),
+                action.equals("deletecollection") && definition.isCustomResource()
+                        ? null
+                        : new Body(DELETE_OPTIONS, false),
+                withUnauthorizedResponse(responses.toArray(Response[]::new)),
                 consumedMediaTypes(),
                 mediaTypes());
     }
 
     private List<String> mediaTypes() {
-        return definition.custom()
+        return definition.isCustomResource()
                 ? JSON_OR_YAML
                 : List.of("application/json", "application/yaml", "application/vnd.kubernetes.protobuf");
     }
 
     private List<String> streamingMediaTypes() {
-        return definition.custom()
+        return definition.isCustomResource()
                 ? JSON_OR_YAML
                 : List.of(
                         "application/json",
@@ -414,10 +443,10 @@ final class ResourceOperations {
 
     /** Returns the media types of request bodies, which are listed only for custom resources. */
     private List<String> consumedMediaTypes() {
-        return definition.custom() ? JSON_OR_YAML : ANY_MEDIA_TYPE;
+        return definition.isCustomResource() ? JSON_OR_YAML : ANY_MEDIA_TYPE;
     }
 
-    private static List<Response> ok(Response... responses) {
+    private static List<Response> withUnauthorizedResponse(Response... responses) {
         List<Response> all = new ArrayList<>(List.of(responses));
         all.add(response("401", "Unauthorized", ""));
         return all;
@@ -427,12 +456,12 @@ final class ResourceOperations {
         return new Response(code, description, content);
     }
 
-    private void add(String path, Operation operation) {
+    private void addOperation(String path, Operation operation) {
         paths.computeIfAbsent(path, unused -> new ArrayList<>()).add(operation);
     }
 
     private String groupVersionName() {
-        return OperationNames.groupVersion(definition.groupVersion());
+        return OperationNames.groupVersionIdPart(definition.groupVersion());
     }
 
     private String kind() {

@@ -17,17 +17,17 @@ import tools.jackson.databind.node.ObjectNode;
  */
 final class SharedParameters {
 
-    private static final String GENERIC = "#/definitions/io.k8s.apimachinery";
+    private static final String APIMACHINERY_REF_PREFIX = "#/definitions/io.k8s.apimachinery";
 
-    private final Map<String, ObjectNode> shared = new TreeMap<>();
+    private final Map<String, ObjectNode> parametersByName = new TreeMap<>();
 
     /** Returns the parameters with the shared ones replaced by references. */
-    ArrayNode share(JsonNode parameters) {
+    ArrayNode replaceWithReferences(JsonNode parameters) {
         ArrayNode written = Json.array();
         for (JsonNode parameter : parameters) {
             if (parameter instanceof ObjectNode object && isShared(object)) {
                 String name = object.path("name").asString() + "-" + hash(object.toString());
-                shared.put(name, object);
+                parametersByName.put(name, object);
                 written.addObject().put("$ref", "#/parameters/" + name);
             } else {
                 written.add(parameter);
@@ -39,7 +39,7 @@ final class SharedParameters {
     /** Returns all shared parameters by their name in the document. */
     ObjectNode all() {
         ObjectNode all = Json.object();
-        shared.forEach(all::set);
+        parametersByName.forEach(all::set);
         return all;
     }
 
@@ -51,7 +51,7 @@ final class SharedParameters {
         return switch (parameter.path("name").asString()) {
             case "name" -> false;
             case "dryRun", "fieldValidation" -> !parameter.path("in").asString().equals("query");
-            case "body" -> parameter.path("schema").path("$ref").asString("").startsWith(GENERIC);
+            case "body" -> parameter.path("schema").path("$ref").asString("").startsWith(APIMACHINERY_REF_PREFIX);
             default -> true;
         };
     }

@@ -26,7 +26,7 @@ final class StaticDescriptions {
 
     private StaticDescriptions() {}
 
-    static String of(GoType.CustomEncoding form) {
+    static String descriptionOf(GoType.CustomEncoding form) {
         return switch (form) {
             case TIME -> "An RFC 3339 timestamp with second precision.";
             case MICRO_TIME -> "An RFC 3339 timestamp with microsecond precision.";

@@ -20,7 +20,8 @@ final class JsonIndex {
     static final int ROOT = 0;
     static final int ABSENT = -1;
 
-    private static final VarHandle LONGS = MethodHandles.byteArrayViewVarHandle(long[].class, ByteOrder.LITTLE_ENDIAN);
+    private static final VarHandle LONG_VIEW =
+            MethodHandles.byteArrayViewVarHandle(long[].class, ByteOrder.LITTLE_ENDIAN);
     private static final long LOW_BITS = 0x0101010101010101L;
 
     /* For each value: its first byte, the byte behind it, and the number of the first value that is not part of it. */
@@ -32,7 +33,7 @@ final class JsonIndex {
     private boolean[] escaped = new boolean[128];
 
     private byte[] json = new byte[0];
-    private int count;
+    private int valueCount;
 
     /** A reusable buffer for unescaping strings. */
     private byte[] unescapeBuffer = new byte[0];
@@ -40,7 +41,7 @@ final class JsonIndex {
     /** Indexes a document, replacing the previous one. */
     void read(byte[] text) {
         json = text;
-        count = 0;
+        valueCount = 0;
         int open = ABSENT; // While a container is open, its entry in nexts holds the enclosing container.
         for (int at = 0; at < text.length; ) {
             switch (text[at]) {
@@ -75,7 +76,7 @@ final class JsonIndex {
     private int findQuoteOrEscape(int from) {
         int at = from;
         for (; at + Long.BYTES <= json.length; at += Long.BYTES) {
-            long bytes = (long) LONGS.get(json, at);
+            long bytes = (long) LONG_VIEW.get(json, at);
             long found = zeroByteMask(bytes ^ (LOW_BITS * '"')) | zeroByteMask(bytes ^ (LOW_BITS * '\\'));
             if (found != 0) {
                 return at + Long.numberOfTrailingZeros(found) / Byte.SIZE;
@@ -101,20 +102,20 @@ final class JsonIndex {
     }
 
     private int beginValue(int at) {
-        if (count == starts.length) {
-            starts = Arrays.copyOf(starts, 2 * count);
-            ends = Arrays.copyOf(ends, 2 * count);
-            nextSiblings = Arrays.copyOf(nextSiblings, 2 * count);
-            escaped = Arrays.copyOf(escaped, 2 * count);
+        if (valueCount == starts.length) {
+            starts = Arrays.copyOf(starts, 2 * valueCount);
+            ends = Arrays.copyOf(ends, 2 * valueCount);
+            nextSiblings = Arrays.copyOf(nextSiblings, 2 * valueCount);
+            escaped = Arrays.copyOf(escaped, 2 * valueCount);
         }
-        starts[count] = at;
-        escaped[count] = false;
-        return count++;
+        starts[valueCount] = at;
+        escaped[valueCount] = false;
+        return valueCount++;
     }
 
     private int endValue(int value, int at) {
         ends[value] = at;
-        nextSiblings[value] = count;
+        nextSiblings[value] = valueCount;
         return at;
     }
 
@@ -139,7 +140,7 @@ final class JsonIndex {
     }
 
     /** Returns the value of a member with an ASCII name, or {@link #ABSENT}. */
-    int member(int object, String name) {
+    int findMember(int object, String name) {
         if (isObject(object)) {
             for (int key = object + 1; key < nextSiblings[object]; key = nextSiblings[key + 1]) {
                 if (equalsAscii(key, name)) {
@@ -177,7 +178,7 @@ final class JsonIndex {
     }
 
     /** Returns the content of a string, the literal of a number or boolean, or an empty string for null. */
-    String text(int value) {
+    String asString(int value) {
         if (escaped[value]) {
             return parse(value).stringValue();
         }
@@ -189,7 +190,7 @@ final class JsonIndex {
     /** Returns the integer value, or 0 if the value is not a number. */
     long asLong(int value) {
         try {
-            return Long.parseLong(text(value));
+            return Long.parseLong(asString(value));
         } catch (NumberFormatException e) {
             return parse(value).asLong(0);
         }
@@ -199,14 +200,14 @@ final class JsonIndex {
         return parse(value).asDouble(0);
     }
 
-    /** Writes {@link #text} in UTF-8. */
+    /** Writes {@link #asString} in UTF-8. */
     void writeText(int value, WireWriter out) {
         if (!isString(value)) {
-            out.writeString(text(value));
+            out.writeString(asString(value));
         } else if (!escaped[value]) {
             out.writeRaw(json, starts[value] + 1, ends[value] - 1);
         } else if (!writeUnescaped(value, out)) {
-            out.writeString(text(value));
+            out.writeString(asString(value));
         }
     }
 

@@ -55,13 +55,13 @@ final class MessageReader {
                     found = field;
                     break;
                 }
-                slot += field.inline() && field.type() instanceof StructType inlined
+                slot += field.isInline() && field.type() instanceof StructType inlined
                         ? inlined.fields().size()
                         : 1;
             }
             if (found == null) {
                 in.skip();
-            } else if (found.inline() && found.type() instanceof StructType inlined) {
+            } else if (found.isInline() && found.type() instanceof StructType inlined) {
                 readInto(slots, slot, inlined, readNested(in));
             } else {
                 slots[slot] = readValue(found.type(), in, slots[slot]);
@@ -111,7 +111,7 @@ final class MessageReader {
     private static @Nullable JsonNode readBasic(GoType.Primitive primitive, WireReader in) throws MalformedException {
         return switch (primitive) {
             case STRING -> {
-                expect(in, WireReader.BYTES);
+                expectWireType(in, WireReader.BYTES);
                 String text = in.readString();
                 yield text.isEmpty() ? null : StringNode.valueOf(text);
             }
@@ -125,7 +125,7 @@ final class MessageReader {
                 yield value == 0 ? null : integerNode(value);
             }
             case FLOAT64 -> {
-                expect(in, WireReader.FIXED64);
+                expectWireType(in, WireReader.FIXED64);
                 double value = Double.longBitsToDouble(in.readFixed64());
                 if (!Double.isFinite(value)) {
                     throw new MalformedException("json: unsupported value: " + value);
@@ -165,7 +165,7 @@ final class MessageReader {
         ArrayNode array = Json.array();
         while (!in.isAtEnd()) {
             if (in.readTag() == 1) {
-                expect(in, WireReader.BYTES);
+                expectWireType(in, WireReader.BYTES);
                 array.add(in.readString());
             } else {
                 in.skip();
@@ -181,7 +181,7 @@ final class MessageReader {
         while (!entry.isAtEnd()) {
             switch (entry.readTag()) {
                 case 1 -> {
-                    expect(entry, WireReader.BYTES);
+                    expectWireType(entry, WireReader.BYTES);
                     key = entry.readString();
                 }
                 case 2 -> value = readValue(type.value(), entry, null);
@@ -208,7 +208,7 @@ final class MessageReader {
         String text = "0";
         while (!in.isAtEnd()) {
             if (in.readTag() == 1) {
-                expect(in, WireReader.BYTES);
+                expectWireType(in, WireReader.BYTES);
                 text = in.readString();
             } else {
                 in.skip();
@@ -231,7 +231,7 @@ final class MessageReader {
                 case 1 -> type = readVarint(in);
                 case 2 -> number = (int) readVarint(in);
                 case 3 -> {
-                    expect(in, WireReader.BYTES);
+                    expectWireType(in, WireReader.BYTES);
                     text = in.readString();
                 }
                 default -> in.skip();
@@ -281,7 +281,7 @@ final class MessageReader {
                 if (form == GoType.CustomEncoding.SCHEMA_OR_ARRAY) {
                     several.add(read(schema, readNested(in)));
                 } else {
-                    expect(in, WireReader.BYTES);
+                    expectWireType(in, WireReader.BYTES);
                     several.add(in.readString());
                 }
             } else {
@@ -306,12 +306,12 @@ final class MessageReader {
     }
 
     private static WireReader readNested(WireReader in) throws MalformedException {
-        expect(in, WireReader.BYTES);
+        expectWireType(in, WireReader.BYTES);
         return in.readNested();
     }
 
     private static byte[] readBytes(WireReader in) throws MalformedException {
-        expect(in, WireReader.BYTES);
+        expectWireType(in, WireReader.BYTES);
         return in.bytes();
     }
 
@@ -319,7 +319,7 @@ final class MessageReader {
         return in.readVarint();
     }
 
-    private static void expect(WireReader in, int wireType) throws MalformedException {
+    private static void expectWireType(WireReader in, int wireType) throws MalformedException {
         if (in.wireType() != wireType) {
             throw new MalformedException("proto: wrong wireType = " + in.wireType());
         }

@@ -36,12 +36,12 @@ final class MessageWriter {
             if (field.number() == 0) {
                 continue;
             }
-            if (field.inline() && field.type() instanceof StructType inlined) {
+            if (field.isInline() && field.type() instanceof StructType inlined) {
                 int before = out.size();
                 writeMessage(object, inlined);
                 out.writeLengthAndTag(field.number(), before);
             } else {
-                int value = json.member(object, field.name());
+                int value = json.findMember(object, field.name());
                 if (value != JsonIndex.ABSENT && !json.isNull(value)) {
                     writeField(field.number(), field.type(), value);
                 }
@@ -73,7 +73,7 @@ final class MessageWriter {
         switch (type) {
             case StructType struct -> writeMessage(value, struct);
             case GoType.Custom custom -> writeCustom(custom.encoding(), value);
-            case GoType.Bytes ignored -> out.writeRaw(Base64.getDecoder().decode(json.text(value)));
+            case GoType.Bytes ignored -> out.writeRaw(Base64.getDecoder().decode(json.asString(value)));
             case GoType.ListOf ignored -> {
                 int[] elements = json.children(value);
                 for (int i = elements.length - 1; i >= 0; i--) {
@@ -113,8 +113,8 @@ final class MessageWriter {
             return;
         }
         switch (form) {
-            case TIME -> Times.write(json.text(value), false, out);
-            case MICRO_TIME -> Times.write(json.text(value), true, out);
+            case TIME -> Times.write(json.asString(value), false, out);
+            case MICRO_TIME -> Times.write(json.asString(value), true, out);
             case QUANTITY -> writeText(1, value);
             case INT_OR_STRING -> writeIntOrString(value);
             case RAW_EXTENSION, FIELDS_V1, JSON -> writeRaw(value);

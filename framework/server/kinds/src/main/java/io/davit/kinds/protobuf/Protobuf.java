@@ -52,16 +52,17 @@ public final class Protobuf {
     private static void write(byte[] json, WireWriter out) {
         JsonIndex index = new JsonIndex();
         index.read(json);
-        String apiVersion = text(index, "apiVersion");
-        String kind = text(index, "kind");
+        String apiVersion = stringField(index, "apiVersion");
+        String kind = stringField(index, "kind");
         Envelope.writeTrailer(out);
-        new MessageWriter(index, out).write(type(GroupVersion.parse(apiVersion).kind(kind)));
+        new MessageWriter(index, out)
+                .write(structTypeOf(GroupVersion.parse(apiVersion).kind(kind)));
         Envelope.finish(out, apiVersion, kind);
     }
 
-    private static String text(JsonIndex index, String field) {
-        int value = index.member(JsonIndex.ROOT, field);
-        return value == JsonIndex.ABSENT ? "" : index.text(value);
+    private static String stringField(JsonIndex index, String field) {
+        int value = index.findMember(JsonIndex.ROOT, field);
+        return value == JsonIndex.ABSENT ? "" : index.asString(value);
     }
 
     /** Encodes a watch event with a four-byte length prefix. {@code json} is as for {@link #encode(byte[])}. */
@@ -104,7 +105,7 @@ public final class Protobuf {
      */
     public static Decoded decode(byte[] body, KindCodec codec) {
         if (!Envelope.hasPrefix(body)) {
-            throw codec.unrecognized(NO_PREFIX_MESSAGE, body);
+            throw codec.unrecognizedKindError(NO_PREFIX_MESSAGE, body);
         }
         try {
             Envelope envelope = Envelope.read(body);
@@ -129,7 +130,7 @@ public final class Protobuf {
                 : groupVersionKind.groupVersion().kind(kind);
     }
 
-    static StructType type(GroupVersionKind kind) {
+    static StructType structTypeOf(GroupVersionKind kind) {
         @Nullable StructType type = TypeTable.get().kind(kind);
         if (type == null) {
             throw new IllegalArgumentException(kind + " has no protobuf encoding");

@@ -44,7 +44,7 @@ public final class ProtobufList {
     public ProtobufList(ObjectNode list, GroupVersionKind kind, List<byte[]> items, IntUnaryOperator itemLength) {
         this.list = list;
         this.items = items;
-        this.itemType = Protobuf.type(kind);
+        this.itemType = Protobuf.structTypeOf(kind);
         long filled = CHUNK_BYTES;
         for (int item = 0; item < items.size(); item++) {
             if (filled >= CHUNK_BYTES) {
@@ -74,20 +74,20 @@ public final class ProtobufList {
     }
 
     /** Returns the bytes that precede the chunks, given the chunks' total size. */
-    public byte[] head(long itemBytes) {
+    public byte[] encodeHead(long itemBytes) {
         String apiVersion = list.path("apiVersion").asString("");
         String kind = list.path("kind").asString("");
         JsonIndex index = new JsonIndex();
         WireWriter out = new WireWriter();
         index.read(Json.bytes(list));
         new MessageWriter(index, out)
-                .write(Protobuf.type(GroupVersion.parse(apiVersion).kind(kind)));
+                .write(Protobuf.structTypeOf(GroupVersion.parse(apiVersion).kind(kind)));
         Envelope.writeHeader(out, apiVersion, kind, itemBytes);
         return out.toBytes();
     }
 
     /** Returns the bytes that follow the chunks. */
-    public byte[] tail() {
+    public byte[] encodeTail() {
         WireWriter out = new WireWriter();
         Envelope.writeTrailer(out);
         return out.toBytes();

@@ -61,10 +61,10 @@ public final class Cells {
 
     /** Joins the elements of a list with commas. */
     public static String join(JsonNode list) {
-        return String.join(",", strings(list));
+        return String.join(",", toStrings(list));
     }
 
-    public static List<String> strings(JsonNode list) {
+    public static List<String> toStrings(JsonNode list) {
         List<String> all = new ArrayList<>();
         list.forEach(each -> all.add(each.asString("")));
         return all;

@@ -31,12 +31,12 @@ final class CustomPrinter {
             if (path.isEmpty()) {
                 break;
             }
-            add(built, each, path.get());
+            addColumn(built, each, path.get());
         }
         return built.build();
     }
 
-    private static void add(TablePrinterBuilder built, PrinterColumn column, JsonPath path) {
+    private static void addColumn(TablePrinterBuilder built, PrinterColumn column, JsonPath path) {
         String description = column.description().isEmpty()
                 ? "Custom resource definition column (in JSONPath format): " + column.jsonPath()
                 : column.description();
@@ -48,33 +48,34 @@ final class CustomPrinter {
                         description,
                         (object, now) -> path.find(object)
                                 .flatMap(all -> all.stream().findFirst())
-                                .map(value -> cell(column.type(), value, now))
+                                .map(value -> toCell(column.type(), value, now))
                                 .orElse(NullNode.instance));
     }
 
-    private static JsonNode cell(String type, JsonNode value, Instant now) {
+    private static JsonNode toCell(String type, JsonNode value, Instant now) {
         return switch (type) {
-            case "string" -> StringNode.valueOf(print(value));
+            case "string" -> StringNode.valueOf(formatValue(value));
             case "integer" -> value.isNumber() ? LongNode.valueOf(toLong(value)) : NullNode.instance;
             case "number" -> value.isNumber() ? value : NullNode.instance;
             case "boolean" -> value.isBoolean() ? value : NullNode.instance;
-            case "date" -> value.isString() ? StringNode.valueOf(date(value.stringValue(), now)) : NullNode.instance;
+            case "date" ->
+                value.isString() ? StringNode.valueOf(formatAge(value.stringValue(), now)) : NullNode.instance;
             default -> NullNode.instance;
         };
     }
 
-    private static String print(JsonNode value) {
+    private static String formatValue(JsonNode value) {
         if (value.isNull()) {
             return "<no value>";
         }
-        return value.isContainer() ? GoValueFormat.json(value) : GoValueFormat.of(value);
+        return value.isContainer() ? GoValueFormat.toJson(value) : GoValueFormat.format(value);
     }
 
     private static long toLong(JsonNode value) {
         return value.isIntegralNumber() ? value.longValue() : (long) value.doubleValue();
     }
 
-    private static String date(String text, Instant now) {
+    private static String formatAge(String text, Instant now) {
         if (text.isEmpty() || text.equals("null")) {
             return Ages.UNKNOWN;
         }

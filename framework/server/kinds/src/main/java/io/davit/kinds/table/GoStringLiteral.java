@@ -18,7 +18,7 @@ final class GoStringLiteral {
     /**
      * @param text the characters between the quotes
      */
-    static String of(String text, char quote) throws JsonPathException {
+    static String unquote(String text, char quote) throws JsonPathException {
         return text.indexOf('\\') < 0 ? text : new GoStringLiteral(text, quote).read();
     }
 

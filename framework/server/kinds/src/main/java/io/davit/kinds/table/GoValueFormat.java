@@ -12,7 +12,7 @@ final class GoValueFormat {
 
     private GoValueFormat() {}
 
-    static String of(JsonNode value) {
+    static String format(JsonNode value) {
         if (value.isString()) {
             return value.stringValue();
         }
@@ -22,7 +22,7 @@ final class GoValueFormat {
     }
 
     /** Returns compact JSON with sorted keys. */
-    static String json(JsonNode value) {
+    static String toJson(JsonNode value) {
         StringBuilder text = new StringBuilder();
         write(value, text);
         return text.toString();

@@ -146,7 +146,7 @@ final class JsonPathParser {
                 throw new JsonPathException("unterminated quoted string");
             }
         }
-        return new Literal(StringNode.valueOf(GoStringLiteral.of(text.substring(start, position++), quote)));
+        return new Literal(StringNode.valueOf(GoStringLiteral.unquote(text.substring(start, position++), quote)));
     }
 
     private void parseBracket() throws JsonPathException {

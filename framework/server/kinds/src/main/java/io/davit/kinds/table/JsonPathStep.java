@@ -115,12 +115,12 @@ sealed interface JsonPathStep {
      * A slice of a list, with an exclusive end.
      *
      * @param end null for the end of the list
-     * @param single whether this is a single index, so that {@code end} is derived from {@code start}
+     * @param singleIndex whether this is a single index, so that {@code end} is derived from {@code start}
      */
     record Slice(
             long start,
             @Nullable Long end,
-            boolean single,
+            boolean singleIndex,
             @Nullable Long step) implements JsonPathStep {
         @Override
         public List<JsonNode> apply(List<JsonNode> values) throws JsonPathException {
@@ -134,7 +134,7 @@ sealed interface JsonPathStep {
                 }
                 int size = value.size();
                 long first = start < 0 ? start + size : start;
-                long last = end == null ? size : end < 0 || end == 0 && single ? end + size : end;
+                long last = end == null ? size : end < 0 || end == 0 && singleIndex ? end + size : end;
                 if (first == last) {
                     return found;
                 }
@@ -191,12 +191,13 @@ sealed interface JsonPathStep {
         }
 
         private boolean matches(JsonNode element) throws JsonPathException {
-            JsonNode one = single(left, element);
-            JsonNode other = one == null ? null : single(right, element);
-            return one != null && other != null && compare(one, other);
+            JsonNode one = evaluateOperand(left, element);
+            JsonNode other = one == null ? null : evaluateOperand(right, element);
+            return one != null && other != null && applyOperator(one, other);
         }
 
-        private static @Nullable JsonNode single(List<JsonPathStep> path, JsonNode element) throws JsonPathException {
+        private static @Nullable JsonNode evaluateOperand(List<JsonPathStep> path, JsonNode element)
+                throws JsonPathException {
             List<JsonNode> found = walk(path, List.of(element));
             if (found.size() > 1) {
                 throw new JsonPathException("can only compare one element at a time");
@@ -204,9 +205,9 @@ sealed interface JsonPathStep {
             return found.isEmpty() ? null : found.getFirst();
         }
 
-        private boolean compare(JsonNode one, JsonNode other) throws JsonPathException {
+        private boolean applyOperator(JsonNode one, JsonNode other) throws JsonPathException {
             boolean equality = operator.equals("==") || operator.equals("!=");
-            int order = order(one, other, equality);
+            int order = compareValues(one, other, equality);
             return switch (operator) {
                 case "==" -> order == 0;
                 case "!=" -> order != 0;
@@ -219,7 +220,7 @@ sealed interface JsonPathStep {
         }
 
         /** Compares two values of the same type. Integers and floating-point numbers are not comparable. */
-        private static int order(JsonNode one, JsonNode other, boolean equality) throws JsonPathException {
+        private static int compareValues(JsonNode one, JsonNode other, boolean equality) throws JsonPathException {
             if (one.isString() && other.isString()) {
                 return one.stringValue().compareTo(other.stringValue());
             }

@@ -7,7 +7,7 @@ import tools.jackson.databind.node.ObjectNode;
 public record RowCondition(String type, String status, String reason, String message) {
 
     /** Returns the JSON for a row's {@code conditions}. */
-    public ObjectNode json() {
+    public ObjectNode toJson() {
         return Json.object()
                 .put("type", type)
                 .put("status", status)

@@ -32,14 +32,14 @@ public final class Selectors {
                 .properties()
                 .forEach(e -> all.add(new Requirement(
                         e.getKey(), e.getKey() + "=" + e.getValue().asString(""))));
-        selector.path("matchExpressions").forEach(e -> all.add(expression(e)));
+        selector.path("matchExpressions").forEach(e -> all.add(toRequirement(e)));
         all.sort(Comparator.comparing(Requirement::key));
         return all;
     }
 
-    private static Requirement expression(JsonNode expression) {
+    private static Requirement toRequirement(JsonNode expression) {
         String key = Cells.text(expression, "key");
-        String values = "(" + String.join(",", new TreeSet<>(Cells.strings(expression.path("values")))) + ")";
+        String values = "(" + String.join(",", new TreeSet<>(Cells.toStrings(expression.path("values")))) + ")";
         return new Requirement(
                 key,
                 switch (Cells.text(expression, "operator")) {

@@ -15,7 +15,7 @@ import tools.jackson.databind.node.ObjectNode;
 public record TableColumn(String name, String type, String format, String description, int priority) {
 
     /** Returns the JSON for {@code columnDefinitions}. */
-    public ObjectNode json() {
+    public ObjectNode toJson() {
         return Json.object()
                 .put("name", name)
                 .put("type", type)

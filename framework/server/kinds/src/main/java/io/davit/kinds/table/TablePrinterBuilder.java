@@ -51,7 +51,7 @@ public final class TablePrinterBuilder {
         return column("Name", "string", "name", NAME_DESCRIPTION, (o, now) -> StringNode.valueOf(name.apply(o)));
     }
 
-    public TablePrinterBuilder text(String name, String description, Function<ObjectNode, String> cell) {
+    public TablePrinterBuilder textColumn(String name, String description, Function<ObjectNode, String> cell) {
         return column(name, "string", "", description, (o, now) -> StringNode.valueOf(cell.apply(o)));
     }
 
@@ -61,34 +61,34 @@ public final class TablePrinterBuilder {
         return column(name, "string", "", description, (o, now) -> StringNode.valueOf(cell.apply(o, now)));
     }
 
-    public TablePrinterBuilder integer(String name, String description, ToLongFunction<ObjectNode> cell) {
+    public TablePrinterBuilder integerColumn(String name, String description, ToLongFunction<ObjectNode> cell) {
         return column(name, "integer", "", description, (o, now) -> LongNode.valueOf(cell.applyAsLong(o)));
     }
 
     /** Adds a column with numeric cells that is declared as type string. */
-    public TablePrinterBuilder number(String name, String description, ToLongFunction<ObjectNode> cell) {
+    public TablePrinterBuilder numberColumn(String name, String description, ToLongFunction<ObjectNode> cell) {
         return column(name, "string", "", description, (o, now) -> LongNode.valueOf(cell.applyAsLong(o)));
     }
 
-    public TablePrinterBuilder flag(String name, String description, Predicate<ObjectNode> cell) {
+    public TablePrinterBuilder booleanColumn(String name, String description, Predicate<ObjectNode> cell) {
         return column(name, "boolean", "", description, (o, now) -> BooleanNode.valueOf(cell.test(o)));
     }
 
-    public TablePrinterBuilder age() {
+    public TablePrinterBuilder ageColumn() {
         return timeColumn("Age", CREATED_DESCRIPTION, Ages::ageOf);
     }
 
-    public TablePrinterBuilder createdAt() {
+    public TablePrinterBuilder createdAtColumn() {
         return column("Created At", "date", "", CREATED_DESCRIPTION, (o, now) -> StringNode.valueOf(Ages.createdAt(o)));
     }
 
     /** Shows the following columns only in wide output. */
-    public TablePrinterBuilder wide() {
+    public TablePrinterBuilder beginWideColumns() {
         return priority(1);
     }
 
     /** Shows the following columns in all output. */
-    public TablePrinterBuilder normal() {
+    public TablePrinterBuilder endWideColumns() {
         return priority(0);
     }
 
@@ -114,14 +114,14 @@ public final class TablePrinterBuilder {
         return this;
     }
 
-    public TablePrinterBuilder conditions(Function<ObjectNode, List<RowCondition>> of) {
-        conditions = of;
+    public TablePrinterBuilder conditions(Function<ObjectNode, List<RowCondition>> extractor) {
+        conditions = extractor;
         return this;
     }
 
     /** Sorts the rows instead of keeping the list's order. */
-    public TablePrinterBuilder sortedBy(Comparator<ObjectNode> by) {
-        order = by;
+    public TablePrinterBuilder sortedBy(Comparator<ObjectNode> comparator) {
+        order = comparator;
         return this;
     }
 

@@ -6,11 +6,11 @@ import java.util.List;
 public final class TablePrinters {
 
     private static final TablePrinter CREATED_AT =
-            TablePrinterBuilder.withNameColumn().createdAt().build();
+            TablePrinterBuilder.withNameColumn().createdAtColumn().build();
     private static final TablePrinter SCALE = TablePrinterBuilder.withNameColumn()
-            .integer("Desired", "The desired number of replicas.", s -> Cells.integer(s, "spec", "replicas"))
-            .integer("Available", "The current number of replicas.", s -> Cells.integer(s, "status", "replicas"))
-            .age()
+            .integerColumn("Desired", "The desired number of replicas.", s -> Cells.integer(s, "spec", "replicas"))
+            .integerColumn("Available", "The current number of replicas.", s -> Cells.integer(s, "status", "replicas"))
+            .ageColumn()
             .build();
 
     private TablePrinters() {}
@@ -22,11 +22,11 @@ public final class TablePrinters {
 
     /** Returns a printer for the name and the age. */
     public static TablePrinter age() {
-        return TablePrinterBuilder.withNameColumn().age().build();
+        return TablePrinterBuilder.withNameColumn().ageColumn().build();
     }
 
     /** Returns a printer for a CRD's additional printer columns, or for the age if it has none. */
-    public static TablePrinter custom(List<PrinterColumn> columns) {
+    public static TablePrinter forCustomColumns(List<PrinterColumn> columns) {
         return CustomPrinter.of(columns);
     }
 

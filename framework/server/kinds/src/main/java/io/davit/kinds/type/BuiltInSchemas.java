@@ -27,33 +27,35 @@ public final class BuiltInSchemas {
      * Returns the schema of a built-in kind, including kinds without their own resource, such as lists, {@code Scale}
      * and {@code DeleteOptions}.
      */
-    public static Schema of(GroupVersionKind kind) {
+    public static Schema schemaFor(GroupVersionKind kind) {
         StructType type = TypeTable.get().kind(kind);
         if (type == null) {
             throw new IllegalArgumentException("no Go type is registered for " + kind);
         }
-        return of(type);
+        return schemaFor(type);
     }
 
     /** Returns the schema of a definition. {@link Schema#reference()} is the definition's name. */
-    public static Schema of(StructType type) {
-        return Schema.builder().reference(type.name(), () -> definition(type)).build();
+    public static Schema schemaFor(StructType type) {
+        return Schema.builder()
+                .reference(type.name(), () -> definitionSchema(type))
+                .build();
     }
 
-    private static Schema definition(StructType type) {
+    private static Schema definitionSchema(StructType type) {
         Schema cached = DEFINITIONS.get(type.name());
         if (cached == null) {
-            cached = read(type);
+            cached = buildSchema(type);
             DEFINITIONS.put(type.name(), cached);
         }
         return cached;
     }
 
-    private static Schema read(StructType type) {
+    private static Schema buildSchema(StructType type) {
         Map<String, Schema> properties = new LinkedHashMap<>();
         Set<String> required = new LinkedHashSet<>();
         for (Field field : type.fields()) {
-            properties.put(field.name(), field(field));
+            properties.put(field.name(), fieldSchema(field));
             if (field.required()) {
                 required.add(field.name());
             }
@@ -66,7 +68,7 @@ public final class BuiltInSchemas {
                 .build();
     }
 
-    private static Schema field(Field field) {
+    private static Schema fieldSchema(Field field) {
         Schema.Builder schema = builderFor(field.type());
         JsonNode attributes = field.attributes();
         switch (attributes.path("listType").asString("")) {
@@ -97,7 +99,7 @@ public final class BuiltInSchemas {
 
     private static Schema.Builder builderFor(GoType type) {
         return switch (type) {
-            case GoType.Basic basic -> basic(basic.primitive());
+            case GoType.Basic basic -> primitiveSchema(basic.primitive());
             case GoType.Bytes ignored -> Schema.builder().type("string").format("byte");
             case GoType.ListOf list ->
                 Schema.builder().type("array").items(builderFor(list.element()).build());
@@ -107,7 +109,7 @@ public final class BuiltInSchemas {
                         .additionalProperties(builderFor(map.value()).build());
             case GoType.Pointer pointer -> builderFor(pointer.target());
             case GoType.Any ignored -> Schema.builder();
-            case StructType struct -> Schema.builder().reference(struct.name(), () -> definition(struct));
+            case StructType struct -> Schema.builder().reference(struct.name(), () -> definitionSchema(struct));
             case GoType.Custom custom -> {
                 Schema customSchema = customSchema(custom.encoding());
                 yield Schema.builder().reference(custom.name(), () -> customSchema);
@@ -115,7 +117,7 @@ public final class BuiltInSchemas {
         };
     }
 
-    private static Schema.Builder basic(GoType.Primitive primitive) {
+    private static Schema.Builder primitiveSchema(GoType.Primitive primitive) {
         return switch (primitive) {
             case BOOL -> Schema.builder().type("boolean");
             case STRING -> Schema.builder().type("string");

@@ -13,7 +13,7 @@ import java.util.function.Supplier;
 /** Builds the types of a kind, its list and its nested objects from declared field paths. */
 final class DeclaredTypes {
 
-    private static final String META = "io.k8s.apimachinery.pkg.apis.meta.v1.";
+    private static final String META_PREFIX = "io.k8s.apimachinery.pkg.apis.meta.v1.";
 
     private final GroupVersionKind kind;
     private final Map<String, String> fields;
@@ -26,43 +26,47 @@ final class DeclaredTypes {
         this.types = types;
     }
 
-    static List<StructType> of(GroupVersionKind kind, Map<String, String> fields, TypeReader types) {
+    static List<StructType> declare(GroupVersionKind kind, Map<String, String> fields, TypeReader types) {
         DeclaredTypes declared = new DeclaredTypes(kind, fields, types);
         List<Field> content = new ArrayList<>(declared.metadataFields("ObjectMeta"));
-        content.addAll(declared.members("", kind.kind()));
-        StructType object = declared.kind(kind.kind(), content);
+        content.addAll(declared.fieldsUnder("", kind.kind()));
+        StructType object = declared.declareKind(kind.kind(), content);
         List<Field> list = new ArrayList<>(declared.metadataFields("ListMeta"));
-        list.add(field("items", new GoType.ListOf(object, "[]" + object.displayName()), 2));
-        declared.kind(kind.kind() + "List", list);
+        list.add(newField("items", new GoType.ListOf(object, "[]" + object.displayName()), 2));
+        declared.declareKind(kind.kind() + "List", list);
         return declared.structs;
     }
 
     private List<Field> metadataFields(String metadata) {
-        return List.of(field("-", types.type(META + "TypeMeta"), 0), field("metadata", types.type(META + metadata), 1));
+        return List.of(
+                newField("-", types.resolveType(META_PREFIX + "TypeMeta"), 0),
+                newField("metadata", types.resolveType(META_PREFIX + metadata), 1));
     }
 
     /** Returns the fields directly under a path. Longer paths become nested objects. */
-    private List<Field> members(String under, String owner) {
+    private List<Field> fieldsUnder(String pathPrefix, String owner) {
         Set<String> names = new LinkedHashSet<>();
         fields.keySet().stream()
-                .filter(path -> path.startsWith(under))
-                .forEach(path -> names.add(path.substring(under.length()).split("\\.", 2)[0]));
+                .filter(path -> path.startsWith(pathPrefix))
+                .forEach(path -> names.add(path.substring(pathPrefix.length()).split("\\.", 2)[0]));
         List<Field> members = new ArrayList<>();
-        int number = under.isEmpty() ? 2 : 1;
+        int number = pathPrefix.isEmpty() ? 2 : 1;
         for (String name : names) {
-            String type = fields.get(under + name);
-            members.add(
-                    field(name, type == null ? object(under + name + ".", owner, name) : types.type(type), number++));
+            String type = fields.get(pathPrefix + name);
+            members.add(newField(
+                    name,
+                    type == null ? declareStruct(pathPrefix + name + ".", owner, name) : types.resolveType(type),
+                    number++));
         }
         return members;
     }
 
-    private StructType object(String under, String owner, String field) {
+    private StructType declareStruct(String pathPrefix, String owner, String field) {
         String name = owner + field.substring(0, 1).toUpperCase(Locale.ROOT) + field.substring(1);
-        return add(new StructType(fullName(name), "", "", content(members(under, name), "")));
+        return register(new StructType(fullName(name), "", "", rawStruct(fieldsUnder(pathPrefix, name), "")));
     }
 
-    private StructType kind(String name, List<Field> content) {
+    private StructType declareKind(String name, List<Field> content) {
         String attributes = Json.text(Json.object()
                 .set(
                         "kind",
@@ -70,20 +74,20 @@ final class DeclaredTypes {
                                 .put("group", kind.group())
                                 .put("kind", name)
                                 .put("version", kind.version())));
-        return add(new StructType(fullName(name), kind.group(), kind.version(), content(content, attributes)));
+        return register(new StructType(fullName(name), kind.group(), kind.version(), rawStruct(content, attributes)));
     }
 
-    private StructType add(StructType type) {
+    private StructType register(StructType type) {
         structs.add(type);
         return type;
     }
 
-    private static Supplier<TypeReader.RawStruct> content(List<Field> fields, String attributes) {
+    private static Supplier<TypeReader.RawStruct> rawStruct(List<Field> fields, String attributes) {
         TypeReader.RawStruct raw = new TypeReader.RawStruct(List.copyOf(fields), attributes);
         return () -> raw;
     }
 
-    private static Field field(String name, GoType type, int number) {
+    private static Field newField(String name, GoType type, int number) {
         return new Field(name, type, !name.equals("items"), false, false, number, "");
     }
 

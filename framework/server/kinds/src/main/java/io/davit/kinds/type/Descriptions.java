@@ -46,7 +46,7 @@ public final class Descriptions {
         return Holder.INSTANCE;
     }
 
-    public Description of(String definition) {
+    public Description forDefinition(String definition) {
         Integer offset = offsets.get(definition);
         if (offset == null) {
             return NONE;

@@ -45,7 +45,7 @@ public final class Field {
         return type;
     }
 
-    public boolean pointer() {
+    public boolean isPointer() {
         return type instanceof GoType.Pointer;
     }
 
@@ -64,7 +64,7 @@ public final class Field {
         return number;
     }
 
-    public boolean inline() {
+    public boolean isInline() {
         return name.equals("-");
     }
 
@@ -82,9 +82,9 @@ public final class Field {
     }
 
     /** Returns an attribute that is a list of strings; empty if it is absent. */
-    public List<String> stringListAttribute(String fact) {
+    public List<String> stringListAttribute(String attribute) {
         List<String> texts = new ArrayList<>();
-        attributes().path(fact).forEach(element -> texts.add(element.asString()));
+        attributes().path(attribute).forEach(element -> texts.add(element.asString()));
         return texts;
     }
 

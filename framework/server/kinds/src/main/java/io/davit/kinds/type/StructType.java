@@ -114,7 +114,7 @@ public final class StructType implements GoType {
         List<Field> all = new ArrayList<>();
         List<List<String>> embeddings = new ArrayList<>();
         for (Field field : raw.fields()) {
-            if (field.inline() && field.type() instanceof StructType inlined) {
+            if (field.isInline() && field.type() instanceof StructType inlined) {
                 all.addAll(inlined.fields());
                 for (int i = 0; i < inlined.fields().size(); i++) {
                     List<String> names = new ArrayList<>(List.of(inlined.simpleName()));

@@ -16,9 +16,9 @@ import org.jspecify.annotations.Nullable;
 /** Reads the generated {@code types.bin}: the index eagerly, and each type on demand. */
 final class TypeReader {
 
-    private static final int ALIAS = 0;
-    private static final int CUSTOM = 1;
-    private static final int STRUCT = 2;
+    private static final int ALIAS_TAG = 0;
+    private static final int CUSTOM_TAG = 1;
+    private static final int STRUCT_TAG = 2;
 
     /** A struct as it is stored in the table. */
     record RawStruct(List<Field> fields, String attributes) {}
@@ -61,7 +61,7 @@ final class TypeReader {
     }
 
     private void register(String name, String group, String version, int offset) {
-        if (bytes[bodyStart + offset] == STRUCT) {
+        if (bytes[bodyStart + offset] == STRUCT_TAG) {
             structs.put(name, new StructType(name, group, version, () -> struct(offset)));
         } else {
             otherOffsets.put(name, offset);
@@ -89,7 +89,7 @@ final class TypeReader {
 
     private Field readField(DataInputStream in) throws IOException {
         String name = readString(in);
-        GoType type = type(readString(in));
+        GoType type = resolveType(readString(in));
         int flags = in.readByte();
         int number = in.readUnsignedShort();
         return new Field(name, type, (flags & 1) != 0, (flags & 2) != 0, (flags & 4) != 0, number, readString(in));
@@ -99,7 +99,7 @@ final class TypeReader {
      * Resolves a Go type expression with fully qualified names, such as {@code
      * map[string][]io.k8s.api.core.v1.Container}.
      */
-    GoType type(String expression) {
+    GoType resolveType(String expression) {
         GoType cached = types.get(expression);
         if (cached == null) {
             cached = parse(expression, "");
@@ -114,19 +114,19 @@ final class TypeReader {
     private GoType parse(String expression, String alias) {
         String display = alias.isEmpty() ? displayName(expression) : displayName(alias);
         if (expression.startsWith("*")) {
-            return new GoType.Pointer(type(expression.substring(1)));
+            return new GoType.Pointer(resolveType(expression.substring(1)));
         }
         if (expression.equals("[]uint8")) {
             return new GoType.Bytes(display);
         }
         if (expression.startsWith("[]")) {
-            GoType element = type(expression.substring(2));
+            GoType element = resolveType(expression.substring(2));
             return new GoType.ListOf(element, alias.isEmpty() ? "[]" + element.displayName() : display);
         }
         if (expression.startsWith("map[")) {
             int end = expression.indexOf(']');
-            GoType key = type(expression.substring(4, end));
-            GoType value = type(expression.substring(end + 1));
+            GoType key = resolveType(expression.substring(4, end));
+            GoType value = resolveType(expression.substring(end + 1));
             return new GoType.MapOf(
                     key, value, alias.isEmpty() ? "map[" + key.displayName() + "]" + value.displayName() : display);
         }
@@ -150,14 +150,14 @@ final class TypeReader {
         if (offset == null) {
             throw new IllegalStateException("unknown type " + name);
         }
-        if (bytes[bodyStart + offset] == CUSTOM) {
+        if (bytes[bodyStart + offset] == CUSTOM_TAG) {
             return new GoType.Custom(customEncoding(name), name, displayName(name));
         }
-        return parse(underlying(offset), name);
+        return parse(readUnderlyingType(offset), name);
     }
 
-    private String underlying(int offset) {
-        if (bytes[bodyStart + offset] != ALIAS) {
+    private String readUnderlyingType(int offset) {
+        if (bytes[bodyStart + offset] != ALIAS_TAG) {
             throw new IllegalStateException("no alias at " + offset);
         }
         try {

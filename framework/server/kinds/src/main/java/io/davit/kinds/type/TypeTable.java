@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
 /** The Go types of all built-in kinds, by definition name and by kind. Fields are loaded lazily. */
 public final class TypeTable {
 
-    private static final String META = "io.k8s.apimachinery.pkg.apis.meta.v1.";
+    private static final String META_PREFIX = "io.k8s.apimachinery.pkg.apis.meta.v1.";
 
     private final TypeReader reader;
     private final Map<GroupVersionKind, StructType> kinds = new ConcurrentHashMap<>();
@@ -18,7 +18,7 @@ public final class TypeTable {
     private TypeTable(TypeReader reader) {
         this.reader = reader;
         for (StructType type : reader.structs().values()) {
-            if (type.isKind() && !type.name().startsWith(META)) {
+            if (type.isKind() && !type.name().startsWith(META_PREFIX)) {
                 kinds.put(type.kind(), type);
             }
         }
@@ -35,7 +35,7 @@ public final class TypeTable {
      * @param fields the Go type of each field by path, such as {@code int32} for {@code spec.size}
      */
     public void declare(GroupVersionKind kind, Map<String, String> fields) {
-        for (StructType type : DeclaredTypes.of(kind, fields, reader)) {
+        for (StructType type : DeclaredTypes.declare(kind, fields, reader)) {
             reader.structs().putIfAbsent(type.name(), type);
             if (type.isKind()) {
                 kinds.putIfAbsent(type.kind(), type);
@@ -59,7 +59,7 @@ public final class TypeTable {
 
     /** Returns a {@code meta/v1} struct that must exist, such as {@code Status}. */
     public StructType metaStruct(String simpleName) {
-        return requireStruct(META + simpleName);
+        return requireStruct(META_PREFIX + simpleName);
     }
 
     /**
@@ -71,7 +71,7 @@ public final class TypeTable {
         if (struct != null) {
             return struct;
         }
-        StructType meta = reader.struct(META + kind.kind());
+        StructType meta = reader.struct(META_PREFIX + kind.kind());
         return meta != null && meta.isKind() ? meta : null;
     }
 
@@ -85,8 +85,8 @@ public final class TypeTable {
     }
 
     /** Resolves a Go type expression with fully qualified names. */
-    public GoType type(String expression) {
-        return reader.type(expression);
+    public GoType resolveType(String expression) {
+        return reader.resolveType(expression);
     }
 
     private static final class Holder {

@@ -24,7 +24,8 @@ class KindCodecTest {
     void defaultsKindAndVersion() {
         Decoded decoded = decodeJson(CONFIG_MAPS, "{'metadata':{'name':'a'},'data':{'k':'v'}}");
         assertThat(decoded.object())
-                .isEqualTo(tree("{'kind':'ConfigMap','apiVersion':'v1','metadata':{'name':'a'},'data':{'k':'v'}}"));
+                .isEqualTo(
+                        parseTree("{'kind':'ConfigMap','apiVersion':'v1','metadata':{'name':'a'},'data':{'k':'v'}}"));
         assertThat(decoded.problems()).isEmpty();
     }
 
@@ -37,7 +38,7 @@ class KindCodecTest {
                 .object();
         DEPLOYMENTS.normalize(object);
         assertThat(object)
-                .isEqualTo(tree(
+                .isEqualTo(parseTree(
                         "{'kind':'Deployment','apiVersion':'apps/v1','metadata':{'name':'d'},'spec':{'selector':null,"
                                 + "'template':{'metadata':{},'spec':{'containers':[{'name':'c','resources':{}}]}},'strategy':{}},"
                                 + "'status':{}}"));
@@ -47,9 +48,9 @@ class KindCodecTest {
     void keepsEmptyCollectionsUntilStorage() {
         ObjectNode object = decodeJson(DEPLOYMENTS, "{'spec':{'template':{'metadata':{'labels':{}}}}}")
                 .object();
-        assertThat(object.at("/spec/template/metadata")).isEqualTo(tree("{'labels':{}}"));
+        assertThat(object.at("/spec/template/metadata")).isEqualTo(parseTree("{'labels':{}}"));
         DEPLOYMENTS.normalize(object);
-        assertThat(object.at("/spec/template/metadata")).isEqualTo(tree("{}"));
+        assertThat(object.at("/spec/template/metadata")).isEqualTo(parseTree("{}"));
     }
 
     @Test
@@ -62,18 +63,19 @@ class KindCodecTest {
 
     @Test
     void strategicMergeResultsUseConverterErrorMessages() {
-        assertThat(DEPLOYMENTS.coerce((ObjectNode) tree("{'spec':{'replicas':'5'}}")))
+        assertThat(DEPLOYMENTS.coerce((ObjectNode) parseTree("{'spec':{'replicas':'5'}}")))
                 .isEqualTo("unrecognized type: int32");
-        assertThat(DEPLOYMENTS.coerce((ObjectNode) tree("{'spec':{'replicas':1.5}}")))
+        assertThat(DEPLOYMENTS.coerce((ObjectNode) parseTree("{'spec':{'replicas':1.5}}")))
                 .isEqualTo("cannot convert float64 to int32");
-        assertThat(DEPLOYMENTS.coerce((ObjectNode) tree("{'spec':{'paused':{}}}")))
+        assertThat(DEPLOYMENTS.coerce((ObjectNode) parseTree("{'spec':{'paused':{}}}")))
                 .isEqualTo("unrecognized type: bool");
-        assertThat(DEPLOYMENTS.coerce((ObjectNode) tree("{'spec':5}"))).isEqualTo("cannot restore struct from: int64");
-        assertThat(DEPLOYMENTS.coerce((ObjectNode) tree("{'metadata':{'labels':[]}}")))
+        assertThat(DEPLOYMENTS.coerce((ObjectNode) parseTree("{'spec':5}")))
+                .isEqualTo("cannot restore struct from: int64");
+        assertThat(DEPLOYMENTS.coerce((ObjectNode) parseTree("{'metadata':{'labels':[]}}")))
                 .isEqualTo("cannot restore map from slice");
-        assertThat(DEPLOYMENTS.coerce((ObjectNode) tree("{'metadata':{'finalizers':'x'}}")))
+        assertThat(DEPLOYMENTS.coerce((ObjectNode) parseTree("{'metadata':{'finalizers':'x'}}")))
                 .isEqualTo("cannot restore slice from string");
-        ObjectNode large = (ObjectNode) tree("{'spec':{'replicas':4294967297}}");
+        ObjectNode large = (ObjectNode) parseTree("{'spec':{'replicas':4294967297}}");
         assertThat(DEPLOYMENTS.coerce(large)).isEmpty();
         assertThat(large.at("/spec/replicas").intValue()).isEqualTo(1);
     }
@@ -99,17 +101,17 @@ class KindCodecTest {
         ObjectNode role = decodeJson(roles, "{'rules':[],'metadata':{'managedFields':[],'labels':{}}}")
                 .object();
         assertThat(role.path("rules")).isEqualTo(Json.array());
-        assertThat(role.path("metadata")).isEqualTo(tree("{'labels':{},'managedFields':[]}"));
+        assertThat(role.path("metadata")).isEqualTo(parseTree("{'labels':{},'managedFields':[]}"));
         roles.normalize(role);
         assertThat(role.path("rules").isNull()).isTrue();
-        assertThat(role.path("metadata")).isEqualTo(tree("{}"));
+        assertThat(role.path("metadata")).isEqualTo(parseTree("{}"));
     }
 
     @Test
     void nullsInStringCollectionsBecomeEmptyStrings() {
         ObjectNode object = decodeJson(CONFIG_MAPS, "{'data':{'b':null,'a':'1'},'metadata':{'finalizers':[null]}}")
                 .object();
-        assertThat(object.path("data")).isEqualTo(tree("{'a':'1','b':''}"));
+        assertThat(object.path("data")).isEqualTo(parseTree("{'a':'1','b':''}"));
         assertThat(object.path("data").propertyNames()).containsExactly("a", "b");
         assertThat(object.path("metadata").path("finalizers"))
                 .isEqualTo(Json.array().add(""));
@@ -128,7 +130,7 @@ class KindCodecTest {
                         "unknown field \"spec.template.spec.containers[1].colour\"",
                         "duplicate field \"metadata\"",
                         "duplicate field \"metadata.labels.a\"");
-        assertThat(decoded.object().path("metadata").path("labels")).isEqualTo(tree("{'a':'2'}"));
+        assertThat(decoded.object().path("metadata").path("labels")).isEqualTo(parseTree("{'a':'2'}"));
         assertThatThrownBy(decoded::requireNoProblems)
                 .hasMessageStartingWith("Deployment in version \"v1\" cannot be handled as a Deployment: "
                         + "strict decoding error: unknown field \"metadata.nam\", unknown field");
@@ -209,10 +211,10 @@ class KindCodecTest {
         ObjectNode quota = decodeJson(
                         codec("v1", "ResourceQuota"), "{'spec':{'hard':{'cpu':'1000m','memory':1.5,'pods':'+1'}}}")
                 .object();
-        assertThat(quota.path("spec").path("hard")).isEqualTo(tree("{'cpu':'1','memory':'1500m','pods':'+1'}"));
+        assertThat(quota.path("spec").path("hard")).isEqualTo(parseTree("{'cpu':'1','memory':'1500m','pods':'+1'}"));
         ObjectNode secret = decodeJson(codec("v1", "Secret"), "{'data':{'bits':'YR==','list':[97,98],'nothing':null}}")
                 .object();
-        assertThat(secret.path("data")).isEqualTo(tree("{'bits':'YQ==','list':'YWI=','nothing':''}"));
+        assertThat(secret.path("data")).isEqualTo(parseTree("{'bits':'YQ==','list':'YWI=','nothing':''}"));
     }
 
     @ParameterizedTest
@@ -256,7 +258,7 @@ class KindCodecTest {
         assertRejected(() -> CONFIG_MAPS.decodeJson(new byte[0]))
                 .hasMessageEndingWith("unexpected end of JSON input (<empty>)");
         assertThat(decodeJson(CONFIG_MAPS, "null").object())
-                .isEqualTo(tree("{'kind':'ConfigMap','apiVersion':'v1','metadata':{}}"));
+                .isEqualTo(parseTree("{'kind':'ConfigMap','apiVersion':'v1','metadata':{}}"));
     }
 
     @Test
@@ -288,15 +290,15 @@ class KindCodecTest {
 
     @Test
     void decodesAPatchedObjectLikeARequestBody() {
-        Decoded decoded = DEPLOYMENTS.decode(tree("{'spec':{'replicas':3,'colour':'red'}}"));
+        Decoded decoded = DEPLOYMENTS.decode(parseTree("{'spec':{'replicas':3,'colour':'red'}}"));
         assertThat(decoded.problems()).containsExactly("unknown field \"spec.colour\"");
         assertThat(decoded.object().path("spec").path("replicas").intValue()).isEqualTo(3);
-        assertRejected(() -> DEPLOYMENTS.decode(tree("{'spec':{'replicas':'x'}}")))
+        assertRejected(() -> DEPLOYMENTS.decode(parseTree("{'spec':{'replicas':'x'}}")))
                 .hasMessageContaining("of type int32");
     }
 
     @Test
-    void readsOptionsOfEveryGroup() {
+    void decodesDeleteOptionsOfAnyApiGroup() {
         KindCodec options = codec("v1", "DeleteOptions");
         assertThat(decodeJson(options, "{'kind':'DeleteOptions','apiVersion':'policy/v1','gracePeriodSeconds':0}")
                         .object()
@@ -314,8 +316,9 @@ class KindCodecTest {
                 metadata: {name: second}
                 """);
         assertThat(decoded.object())
-                .isEqualTo(tree("{'kind':'ConfigMap','apiVersion':'v1','metadata':{'name':'anchors','labels':{'a':'b'},"
-                        + "'annotations':{'a':'b'}},'data':{'a':'b','c':'yes'}}"));
+                .isEqualTo(parseTree(
+                        "{'kind':'ConfigMap','apiVersion':'v1','metadata':{'name':'anchors','labels':{'a':'b'},"
+                                + "'annotations':{'a':'b'}},'data':{'a':'b','c':'yes'}}"));
         assertRejected(() -> decodeYaml("metadata: {name: y}")).hasMessageContaining("cannot unmarshal bool into");
         assertRejected(() -> decodeYaml("data: {a: 012}")).hasMessageContaining("cannot unmarshal number into");
         assertThat(decodeYaml("").object().path("kind").asString()).isEqualTo("ConfigMap");
@@ -369,7 +372,7 @@ class KindCodecTest {
         return CONFIG_MAPS.decodeYaml(body.getBytes(StandardCharsets.UTF_8));
     }
 
-    private static JsonNode tree(String json) {
+    private static JsonNode parseTree(String json) {
         return Json.parse(json.replace('\'', '"'));
     }
 }

@@ -122,7 +122,7 @@ class YamlSyntaxErrorsTest {
     }
 
     @Test
-    void readsAThousandLevels() throws YamlBody.InvalidYamlException {
+    void readsAThousandNestingLevels() throws YamlBody.InvalidYamlException {
         assertThat(YamlBody.read(("[".repeat(1000) + "]".repeat(1000)).getBytes(StandardCharsets.UTF_8))
                         .root())
                 .hasSize(1);
@@ -142,7 +142,7 @@ class YamlSyntaxErrorsTest {
                 "a: '%s'",
                 "[] # %s\n"
             })
-    void countsOnlyBracketsThatNest(String text) throws YamlBody.InvalidYamlException {
+    void bracketsInStringsDoNotCountAsNesting(String text) throws YamlBody.InvalidYamlException {
         String yaml = text.formatted("[".repeat(2000));
         assertThat(YamlBody.read(yaml.getBytes(StandardCharsets.UTF_8)).root().isContainer())
                 .isTrue();

@@ -33,9 +33,9 @@ class ProtobufListTest {
                 .mapToObj(encoded::chunk)
                 .toList();
         parts.writeBytes(
-                encoded.head(all.stream().mapToLong(part -> part.length).sum()));
+                encoded.encodeHead(all.stream().mapToLong(part -> part.length).sum()));
         all.forEach(parts::writeBytes);
-        parts.writeBytes(encoded.tail());
+        parts.writeBytes(encoded.encodeTail());
 
         ObjectNode whole = list.deepCopy();
         items.forEach(whole.putArray("items")::add);

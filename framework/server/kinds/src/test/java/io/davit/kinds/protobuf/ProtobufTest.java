@@ -82,7 +82,7 @@ class ProtobufTest {
     @ParameterizedTest
     @MethodSource("kinds")
     void everyFieldOfEveryKindRoundTrips(StructType type) {
-        ObjectNode full = PopulatedObjects.of(type);
+        ObjectNode full = PopulatedObjects.create(type);
         KindCodec codec = codec(type.kind());
         Decoded decoded = codec.decode(full);
         assertThat(decoded.problems()).isEmpty();
@@ -143,7 +143,7 @@ class ProtobufTest {
     @Test
     void everyTruncatedBodyParsesOrIsABadRequest() {
         StructType pod = Objects.requireNonNull(TypeTable.get().kind(new GroupVersionKind("", "v1", "Pod")));
-        byte[] whole = Protobuf.encode(PopulatedObjects.of(pod));
+        byte[] whole = Protobuf.encode(PopulatedObjects.create(pod));
         KindCodec codec = codec(pod.kind());
         for (int length = 0; length < whole.length; length += 7) {
             readOrReject(Arrays.copyOf(whole, length), codec);
@@ -154,7 +154,7 @@ class ProtobufTest {
     void damagedBodiesAreReadOrRejectedAsBadRequests() {
         Random random = new Random(1);
         StructType pod = Objects.requireNonNull(TypeTable.get().kind(new GroupVersionKind("", "v1", "Pod")));
-        byte[] whole = Protobuf.encode(PopulatedObjects.of(pod));
+        byte[] whole = Protobuf.encode(PopulatedObjects.create(pod));
         KindCodec codec = codec(pod.kind());
         for (int i = 0; i < 2000; i++) {
             byte[] damaged = whole.clone();

@@ -14,8 +14,8 @@ public final class AdmissionChain {
     /** Admits everything. */
     public static final AdmissionChain NONE = new AdmissionChain(List.of());
 
-    private static final String ADMIT = "admit";
-    private static final String VALIDATE = "validate";
+    private static final String ADMIT_STEP = "admit";
+    private static final String VALIDATE_STEP = "validate";
 
     private final List<AdmissionPlugin> allPlugins;
     private volatile EnabledPlugins enabled;
@@ -25,10 +25,11 @@ public final class AdmissionChain {
             List<AdmissionPlugin> plugins, List<AdmissionPlugin> mutating, List<AdmissionPlugin> validating) {
 
         static EnabledPlugins of(List<AdmissionPlugin> plugins) {
-            return new EnabledPlugins(plugins, implementing(ADMIT, plugins), implementing(VALIDATE, plugins));
+            return new EnabledPlugins(
+                    plugins, pluginsImplementing(ADMIT_STEP, plugins), pluginsImplementing(VALIDATE_STEP, plugins));
         }
 
-        private static List<AdmissionPlugin> implementing(String step, List<AdmissionPlugin> plugins) {
+        private static List<AdmissionPlugin> pluginsImplementing(String step, List<AdmissionPlugin> plugins) {
             return plugins.stream()
                     .filter(plugin -> Arrays.stream(plugin.getClass().getMethods())
                             .anyMatch(method -> method.getName().equals(step)
@@ -53,7 +54,7 @@ public final class AdmissionChain {
         setEnabled(name, false);
     }
 
-    private synchronized void setEnabled(String name, boolean on) {
+    private synchronized void setEnabled(String name, boolean enable) {
         if (allPlugins.stream().noneMatch(plugin -> plugin.name().equals(name) && plugin.isOptional())) {
             throw new UnknownPluginException(
                     name,
@@ -64,24 +65,28 @@ public final class AdmissionChain {
         }
         List<AdmissionPlugin> before = enabled.plugins;
         enabled = EnabledPlugins.of(allPlugins.stream()
-                .filter(plugin -> plugin.name().equals(name) ? on : before.contains(plugin))
+                .filter(plugin -> plugin.name().equals(name) ? enable : before.contains(plugin))
                 .toList());
     }
 
     /** Runs mutating admission, a second time if a plugin requests reinvocation. */
     public void admit(Attributes attributes) {
         List<AdmissionPlugin> mutating = enabled.mutating;
-        runTimed(attributes, ADMIT, "", () -> {
-            run(attributes, ADMIT, mutating, AdmissionPlugin::admit);
+        runTimed(attributes, ADMIT_STEP, "", () -> {
+            run(attributes, ADMIT_STEP, mutating, AdmissionPlugin::admit);
             if (attributes.reinvocation().beginReinvocation()) {
-                run(attributes, ADMIT, mutating, AdmissionPlugin::admit);
+                run(attributes, ADMIT_STEP, mutating, AdmissionPlugin::admit);
             }
         });
     }
 
     public void validate(Attributes attributes) {
         List<AdmissionPlugin> validating = enabled.validating;
-        runTimed(attributes, VALIDATE, "", () -> run(attributes, VALIDATE, validating, AdmissionPlugin::validate));
+        runTimed(
+                attributes,
+                VALIDATE_STEP,
+                "",
+                () -> run(attributes, VALIDATE_STEP, validating, AdmissionPlugin::validate));
     }
 
     private static void run(
@@ -107,11 +112,11 @@ public final class AdmissionChain {
             if (plugin.isEmpty()) {
                 Metrics.ADMISSION_STEP_DURATION
                         .withLabels(operation, rejected, step)
-                        .add(elapsed);
+                        .observe(elapsed);
             } else {
                 Metrics.ADMISSION_PLUGIN_DURATION
                         .withLabels(plugin, operation, rejected, step)
-                        .add(elapsed);
+                        .observe(elapsed);
             }
         }
     }

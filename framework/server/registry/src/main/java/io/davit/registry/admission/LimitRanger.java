@@ -63,7 +63,7 @@ public final class LimitRanger implements AdmissionPlugin {
         for (ObjectNode range : limitRanges(attributes)) {
             Set<String> problems = new LinkedHashSet<>();
             for (JsonNode limit : range.path("spec").path("limits")) {
-                check(object, attributes.target().groupResource().equals(PODS), limit, problems);
+                checkLimit(object, attributes.target().groupResource().equals(PODS), limit, problems);
             }
             if (!problems.isEmpty()) {
                 String all = String.join(", ", problems);
@@ -137,7 +137,7 @@ public final class LimitRanger implements AdmissionPlugin {
 
     // ------------------------------------------------------------------ bounds
 
-    private static void check(ObjectNode object, boolean pod, JsonNode limit, Set<String> problems) {
+    private static void checkLimit(ObjectNode object, boolean pod, JsonNode limit, Set<String> problems) {
         JsonNode spec = object.path("spec");
         switch (limit.path("type").asString("")) {
             case "Container" -> {
@@ -187,24 +187,24 @@ public final class LimitRanger implements AdmissionPlugin {
                 String rule = "minimum " + resource + " usage per " + type + " is " + bound;
                 if (!requests.has(resource)) {
                     problems.add(rule + ".  No request is specified");
-                } else if (requests.of(resource).compareTo(bound) < 0) {
-                    problems.add(rule + ", but request is " + requests.of(resource));
+                } else if (requests.get(resource).compareTo(bound) < 0) {
+                    problems.add(rule + ", but request is " + requests.get(resource));
                 } else if (limits != null
                         && limits.has(resource)
-                        && limits.of(resource).compareTo(bound) < 0) {
-                    problems.add(rule + ", but limit is " + limits.of(resource));
+                        && limits.get(resource).compareTo(bound) < 0) {
+                    problems.add(rule + ", but limit is " + limits.get(resource));
                 }
             });
             ResourceList.of(item.path("max")).forEach((resource, bound) -> {
                 String rule = "maximum " + resource + " usage per " + type + " is " + bound;
                 if (limits != null && !limits.has(resource)) {
                     problems.add(rule + ".  No limit is specified");
-                } else if (limits != null && limits.of(resource).compareTo(bound) > 0) {
-                    problems.add(rule + ", but limit is " + limits.of(resource));
+                } else if (limits != null && limits.get(resource).compareTo(bound) > 0) {
+                    problems.add(rule + ", but limit is " + limits.get(resource));
                 } else if (limits == null && !requests.has(resource)) {
                     problems.add(rule + ".  No request is specified");
-                } else if (requests.has(resource) && requests.of(resource).compareTo(bound) > 0) {
-                    problems.add(rule + ", but request is " + requests.of(resource));
+                } else if (requests.has(resource) && requests.get(resource).compareTo(bound) > 0) {
+                    problems.add(rule + ", but request is " + requests.get(resource));
                 }
             });
             if (limits != null) {
@@ -215,13 +215,13 @@ public final class LimitRanger implements AdmissionPlugin {
 
         private void checkRatio(String type, String resource, Quantity bound, ResourceList existing) {
             String rule = resource + " max limit to request ratio per " + type + " is " + bound;
-            if (requests.of(resource).isZero()) {
+            if (requests.get(resource).isZero()) {
                 problems.add(rule + ", but no request is specified or request is 0");
-            } else if (existing.of(resource).isZero()) {
+            } else if (existing.get(resource).isZero()) {
                 problems.add(rule + ", but no limit is specified or limit is 0");
             } else {
-                double ratio = existing.of(resource).amount().doubleValue()
-                        / requests.of(resource).amount().doubleValue();
+                double ratio = existing.get(resource).amount().doubleValue()
+                        / requests.get(resource).amount().doubleValue();
                 if (ratio > bound.amount().doubleValue()) {
                     problems.add(rule + ", but provided ratio is " + String.format(Locale.ROOT, "%f", ratio));
                 }

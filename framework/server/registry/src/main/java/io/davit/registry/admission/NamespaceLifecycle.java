@@ -79,7 +79,7 @@ public final class NamespaceLifecycle implements AdmissionPlugin {
     }
 
     private static void rejectTerminating(Attributes attributes, String namespace, CachedObject cached) {
-        if (!cached.read(IS_TERMINATING)) {
+        if (!cached.readMemoized(IS_TERMINATING)) {
             return;
         }
         ApiException plain = attributes.forbidden(

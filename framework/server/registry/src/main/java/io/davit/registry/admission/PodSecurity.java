@@ -32,7 +32,7 @@ public final class PodSecurity implements AdmissionPlugin {
     private static final GroupVersionResource NAMESPACES_V1 = new GroupVersionResource("", "v1", "namespaces");
     private static final GroupVersionResource PODS_V1 = new GroupVersionResource("", "v1", "pods");
 
-    private static final String EXEMPT_ANNOTATION = NamespacePolicy.PREFIX + "exempt";
+    private static final String EXEMPT_ANNOTATION = NamespacePolicy.LABEL_PREFIX + "exempt";
 
     /** The subresources that do not change a pod's spec. */
     private static final Set<String> IGNORED_SUBRESOURCES =
@@ -75,9 +75,9 @@ public final class PodSecurity implements AdmissionPlugin {
         if (isExempt(attributes)) {
             return;
         }
-        NamespacePolicy policy = policy(attributes);
+        NamespacePolicy policy = namespacePolicy(attributes);
         if (policy.isFullyPrivileged()) {
-            report(attributes, PodSecurityResult.ALLOWED);
+            applyResult(attributes, PodSecurityResult.ALLOWED);
             return;
         }
         EvaluatedPod pod = EvaluatedPod.of(object);
@@ -93,7 +93,7 @@ public final class PodSecurity implements AdmissionPlugin {
         if (isExempt(attributes)) {
             return;
         }
-        NamespacePolicy policy = policy(attributes);
+        NamespacePolicy policy = namespacePolicy(attributes);
         if (policy.neverWarnsOrAudits()) {
             return;
         }
@@ -112,15 +112,15 @@ public final class PodSecurity implements AdmissionPlugin {
         return !reason.isEmpty();
     }
 
-    private void evaluate(Attributes attributes, EvaluatedPod pod, Supplier<PodSecurityResult> judgement) {
+    private void evaluate(Attributes attributes, EvaluatedPod pod, Supplier<PodSecurityResult> evaluation) {
         if (settings.exempts(pod)) {
             attributes.annotate().accept(EXEMPT_ANNOTATION, "runtimeClass");
         } else {
-            report(attributes, judgement.get());
+            applyResult(attributes, evaluation.get());
         }
     }
 
-    private NamespacePolicy policy(Attributes attributes) {
+    private NamespacePolicy namespacePolicy(Attributes attributes) {
         String namespace = attributes.target().namespace();
         Map<String, String> labels = admissionLister.labels(NAMESPACES_V1, namespace);
         if (labels == null) {
@@ -129,9 +129,9 @@ public final class PodSecurity implements AdmissionPlugin {
         return settings.policy(labels);
     }
 
-    private static void report(Attributes attributes, PodSecurityResult result) {
+    private static void applyResult(Attributes attributes, PodSecurityResult result) {
         result.auditAnnotations()
-                .forEach((key, text) -> attributes.annotate().accept(NamespacePolicy.PREFIX + key, text));
+                .forEach((key, text) -> attributes.annotate().accept(NamespacePolicy.LABEL_PREFIX + key, text));
         if (!result.rejection().isEmpty()) {
             throw ApiException.forbidden(PODS, attributes.target().name(), result.rejection());
         }
@@ -152,12 +152,12 @@ public final class PodSecurity implements AdmissionPlugin {
                 // Nothing to report.
             }
             case LabelChange.Refused(var causes) -> throw ApiException.invalid("", "Namespace", name, causes);
-            case LabelChange.Tightened(LevelVersion enforce) ->
-                warnings(name, enforce).forEach(attributes.warn());
+            case LabelChange.EnforcementTightened(LevelVersion enforce) ->
+                existingPodWarnings(name, enforce).forEach(attributes.warn());
         }
     }
 
-    private List<String> warnings(String namespace, LevelVersion enforce) {
+    private List<String> existingPodWarnings(String namespace, LevelVersion enforce) {
         return settings.exemption(namespace, "").isEmpty()
                 ? ExistingPodsCheck.warnings(
                         namespace, enforce, settings, admissionLister.listLazily(PODS_V1, namespace), System::nanoTime)

@@ -70,7 +70,7 @@ public final class PodTolerationRestriction implements AdmissionPlugin {
             tolerations = Tolerations.merge(
                     tolerations, namespaceTolerations == null ? settings.usual() : namespaceTolerations);
         }
-        if (!QosClass.of(Field.of(spec)).equals("BestEffort")) {
+        if (!QosClass.compute(Field.of(spec)).equals("BestEffort")) {
             tolerations = Tolerations.merge(tolerations, MEMORY_PRESSURE);
         }
         if (!tolerations.isEmpty()) {

@@ -14,12 +14,12 @@ import java.util.function.Supplier;
 public final class ReinvocationContext {
 
     private final Map<Class<?>, Object> pluginStates = new HashMap<>();
-    private boolean requested;
+    private boolean reinvocationRequested;
     private boolean reinvoking;
 
     /** Requests a second pass of all mutating plugins. */
     public void requestReinvocation() {
-        requested = true;
+        reinvocationRequested = true;
     }
 
     /** Returns whether this is the second pass. */
@@ -34,7 +34,7 @@ public final class ReinvocationContext {
 
     /** Starts the second pass if it was requested and has not run yet. */
     boolean beginReinvocation() {
-        boolean begins = requested && !reinvoking;
+        boolean begins = reinvocationRequested && !reinvoking;
         reinvoking = reinvoking || begins;
         return begins;
     }

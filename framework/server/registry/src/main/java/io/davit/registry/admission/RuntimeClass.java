@@ -35,7 +35,7 @@ public final class RuntimeClass implements AdmissionPlugin {
         if (spec == null) {
             return;
         }
-        ObjectNode runtime = runtimeClass(attributes, spec);
+        ObjectNode runtime = findRuntimeClass(attributes, spec);
         if (runtime == null) {
             return;
         }
@@ -57,7 +57,7 @@ public final class RuntimeClass implements AdmissionPlugin {
         if (spec == null || !spec.has("overhead")) {
             return;
         }
-        ObjectNode runtime = runtimeClass(attributes, spec);
+        ObjectNode runtime = findRuntimeClass(attributes, spec);
         if (runtime == null || !runtime.path("overhead").has("podFixed")) {
             throw reject(
                     attributes, "pod rejected: Pod Overhead set without corresponding RuntimeClass defined Overhead");
@@ -74,7 +74,7 @@ public final class RuntimeClass implements AdmissionPlugin {
                 : null;
     }
 
-    private @Nullable ObjectNode runtimeClass(Attributes attributes, ObjectNode spec) {
+    private @Nullable ObjectNode findRuntimeClass(Attributes attributes, ObjectNode spec) {
         String name = spec.path("runtimeClassName").asString("");
         if (name.isEmpty()) {
             return null;

@@ -24,7 +24,7 @@ import tools.jackson.databind.node.ObjectNode;
 public final class ServiceAccount implements AdmissionPlugin {
 
     private static final GroupVersionResource ACCOUNTS = new GroupVersionResource("", "v1", "serviceaccounts");
-    private static final String DEFAULT = "default";
+    private static final String DEFAULT_NAME = "default";
     private static final String MIRROR_ANNOTATION = "kubernetes.io/config.mirror";
     private static final String ENFORCE_MOUNTABLE_SECRETS = "kubernetes.io/enforce-mountable-secrets";
 
@@ -61,9 +61,9 @@ public final class ServiceAccount implements AdmissionPlugin {
             return;
         }
         if (spec.path("serviceAccountName").asString("").isEmpty()) {
-            spec.put("serviceAccountName", DEFAULT);
+            spec.put("serviceAccountName", DEFAULT_NAME);
         }
-        ObjectNode account = account(attributes, spec);
+        ObjectNode account = findServiceAccount(attributes, spec);
         if (shouldAutomount(spec, account)) {
             mountToken(spec);
         }
@@ -88,7 +88,7 @@ public final class ServiceAccount implements AdmissionPlugin {
             throw attributes.forbidden("no service account specified for pod " + attributes.namespace() + "/"
                     + Meta.of(pod).name());
         }
-        ObjectNode account = account(attributes, spec);
+        ObjectNode account = findServiceAccount(attributes, spec);
         if (Meta.of(account)
                 .annotations()
                 .getOrDefault(ENFORCE_MOUNTABLE_SECRETS, "")
@@ -105,10 +105,10 @@ public final class ServiceAccount implements AdmissionPlugin {
         return Meta.of(pod).annotations().containsKey(MIRROR_ANNOTATION);
     }
 
-    private ObjectNode account(Attributes attributes, JsonNode spec) {
+    private ObjectNode findServiceAccount(Attributes attributes, JsonNode spec) {
         String name = spec.path("serviceAccountName").asString("");
         ObjectNode found = admissionLister.find(ACCOUNTS, attributes.namespace(), name);
-        for (long left = name.equals(DEFAULT) ? TIMEOUT.toMillis() : 0;
+        for (long left = name.equals(DEFAULT_NAME) ? TIMEOUT.toMillis() : 0;
                 found == null && left > 0;
                 left -= RETRY_DELAY.toMillis()) {
             backoff();
@@ -151,14 +151,14 @@ public final class ServiceAccount implements AdmissionPlugin {
                 .map(ObjectNode.class::cast)
                 .toList();
         for (ObjectNode container : without) {
-            list(container, "volumeMounts")
+            ensureArray(container, "volumeMounts")
                     .addObject()
                     .put("name", volume)
                     .put("readOnly", true)
                     .put("mountPath", MOUNT_PATH);
         }
         if (existingVolume.isEmpty() && !without.isEmpty()) {
-            list(spec, "volumes").add(volume(volume));
+            ensureArray(spec, "volumes").add(tokenVolume(volume));
         }
     }
 
@@ -170,11 +170,11 @@ public final class ServiceAccount implements AdmissionPlugin {
                         .noneMatch(mount -> mount.path("mountPath").asString("").equals(MOUNT_PATH));
     }
 
-    private static ArrayNode list(ObjectNode parent, String field) {
+    private static ArrayNode ensureArray(ObjectNode parent, String field) {
         return parent.get(field) instanceof ArrayNode existing ? existing : parent.putArray(field);
     }
 
-    private static ObjectNode volume(String name) {
+    private static ObjectNode tokenVolume(String name) {
         ObjectNode volume = Json.object().put("name", name);
         ObjectNode projected = volume.putObject("projected");
         ArrayNode sources = projected.putArray("sources");

@@ -35,23 +35,23 @@ final class Tolerations {
     }
 
     /** Returns whether one of these tolerations is a superset of the other. */
-    static boolean covers(ArrayNode these, JsonNode other) {
-        return these.valueStream().anyMatch(each -> covers(each, other));
+    static boolean covers(ArrayNode tolerations, JsonNode other) {
+        return tolerations.valueStream().anyMatch(each -> covers(each, other));
     }
 
     private static boolean covers(JsonNode wide, JsonNode narrow) {
         if (wide.equals(narrow)) {
             return true;
         }
-        boolean exists = text(wide, "operator").equals("Exists");
-        boolean anyKey = exists && text(wide, "key").isEmpty();
-        boolean anyEffect = text(wide, "effect").isEmpty();
-        return (anyKey || text(wide, "key").equals(text(narrow, "key")))
-                && (anyEffect || text(wide, "effect").equals(text(narrow, "effect")))
+        boolean exists = stringField(wide, "operator").equals("Exists");
+        boolean anyKey = exists && stringField(wide, "key").isEmpty();
+        boolean anyEffect = stringField(wide, "effect").isEmpty();
+        return (anyKey || stringField(wide, "key").equals(stringField(narrow, "key")))
+                && (anyEffect || stringField(wide, "effect").equals(stringField(narrow, "effect")))
                 && coversTolerationSeconds(wide, narrow)
                 && (exists
-                        || !text(narrow, "operator").equals("Exists")
-                                && text(wide, "value").equals(text(narrow, "value")));
+                        || !stringField(narrow, "operator").equals("Exists")
+                                && stringField(wide, "value").equals(stringField(narrow, "value")));
     }
 
     /** A toleration without {@code tolerationSeconds} lasts forever. */
@@ -61,7 +61,7 @@ final class Tolerations {
         return !max.isNumber() || desired.isNumber() && desired.asLong() <= max.asLong();
     }
 
-    private static String text(JsonNode toleration, String field) {
+    private static String stringField(JsonNode toleration, String field) {
         return toleration.path(field).asString("");
     }
 }

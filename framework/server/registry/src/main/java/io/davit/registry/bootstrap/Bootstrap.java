@@ -128,7 +128,7 @@ public final class Bootstrap {
         String plural = object.path("kind").asString().toLowerCase(Locale.ROOT) + "s";
         Meta meta = Meta.of(object);
         GroupVersionResource resource = groupVersion.resource(plural);
-        boolean created = ensure(resource, meta.namespace(), meta.name(), object);
+        boolean created = ensureExists(resource, meta.namespace(), meta.name(), object);
         if (object.has("status") && (created || hasNoStatus(resource, meta.name()))) {
             writeStatus(resource, meta.name(), object.get("status"));
         }
@@ -157,7 +157,7 @@ public final class Bootstrap {
             }
             existing.set("status", status.deepCopy());
             for (JsonNode condition : existing.path("status").path("conditions")) {
-                ((ObjectNode) condition).put("lastTransitionTime", now());
+                ((ObjectNode) condition).put("lastTransitionTime", currentTimestamp());
             }
             return Decoded.withoutErrors(existing);
         };
@@ -179,23 +179,24 @@ public final class Bootstrap {
         return !object.path("status").path("conditions").isEmpty();
     }
 
-    private String now() {
+    private String currentTimestamp() {
         return clock.instant().truncatedTo(ChronoUnit.SECONDS).toString();
     }
 
     private void ensurePriorityClass(PriorityClass priority) {
-        ObjectNode object = object("scheduling.k8s.io/v1", "PriorityClass", priority.name())
+        ObjectNode object = newObject("scheduling.k8s.io/v1", "PriorityClass", priority.name())
                 .put("value", priority.value())
                 .put("description", priority.description())
                 .put("preemptionPolicy", "PreemptLowerPriority");
-        ensure(new GroupVersionResource("scheduling.k8s.io", "v1", "priorityclasses"), "", priority.name(), object);
+        ensureExists(
+                new GroupVersionResource("scheduling.k8s.io", "v1", "priorityclasses"), "", priority.name(), object);
     }
 
     /** Creates the default ServiceCIDR and marks it ready, which no controller does. */
     private void ensureServiceRange(Cidr cidr) {
-        ObjectNode range = object("networking.k8s.io/v1", "ServiceCIDR", "kubernetes");
+        ObjectNode range = newObject("networking.k8s.io/v1", "ServiceCIDR", "kubernetes");
         range.putObject("spec").putArray("cidrs").add(cidr.toString());
-        if (ensure(SERVICE_CIDRS, "", "kubernetes", range) || hasNoStatus(SERVICE_CIDRS, "kubernetes")) {
+        if (ensureExists(SERVICE_CIDRS, "", "kubernetes", range) || hasNoStatus(SERVICE_CIDRS, "kubernetes")) {
             ServedVersion servedVersion = catalog.require(SERVICE_CIDRS);
             ResourceTarget status = new ResourceTarget(servedVersion, "", "kubernetes", "status");
             writer.update(status, this::withReadyCondition, Precondition.NONE, false, WriteOptions.system());
@@ -211,14 +212,14 @@ public final class Bootstrap {
                 .addObject()
                 .put("type", "Ready")
                 .put("status", "True")
-                .put("lastTransitionTime", now())
+                .put("lastTransitionTime", currentTimestamp())
                 .put("reason", "")
                 .put("message", "Kubernetes default Service CIDR is ready");
         return Decoded.withoutErrors(range);
     }
 
     private void ensureKubernetesService(String address) {
-        ObjectNode service = object("v1", "Service", "kubernetes");
+        ObjectNode service = newObject("v1", "Service", "kubernetes");
         Meta.of(service).label("component", "apiserver");
         Meta.of(service).label("provider", "kubernetes");
         ObjectNode spec = service.putObject("spec").put("clusterIP", address).put("sessionAffinity", "None");
@@ -231,7 +232,7 @@ public final class Bootstrap {
         boolean shared = catalog.require(SERVICES).stored().store().isShared();
         for (int left = shared ? MAX_ATTEMPTS : 0; true; left--) {
             try {
-                ensure(SERVICES, "default", "kubernetes", service);
+                ensureExists(SERVICES, "default", "kubernetes", service);
                 return;
             } catch (ApiException e) {
                 if (e.reason() != Reason.INVALID || left < 0) {
@@ -275,7 +276,7 @@ public final class Bootstrap {
                 && parent.path("name").asString("").equals("kubernetes");
     }
 
-    private static ObjectNode object(String apiVersion, String kind, String name) {
+    private static ObjectNode newObject(String apiVersion, String kind, String name) {
         ObjectNode object = Json.object().put("apiVersion", apiVersion).put("kind", kind);
         object.putObject("metadata").put("name", name);
         return object;
@@ -284,11 +285,11 @@ public final class Bootstrap {
     private record PriorityClass(String name, int value, String description) {}
 
     private void ensureNamespace(String name) {
-        ensure(new GroupVersionResource("", "v1", "namespaces"), "", name, object("v1", "Namespace", name));
+        ensureExists(new GroupVersionResource("", "v1", "namespaces"), "", name, newObject("v1", "Namespace", name));
     }
 
     /** Creates the object unless it exists. Returns whether it was created. */
-    private boolean ensure(GroupVersionResource resource, String namespace, String name, ObjectNode object) {
+    private boolean ensureExists(GroupVersionResource resource, String namespace, String name, ObjectNode object) {
         ServedVersion servedVersion = catalog.require(resource);
         if (servedVersion.stored().cache().get(servedVersion.stored().key(namespace, name)) != null) {
             return false;

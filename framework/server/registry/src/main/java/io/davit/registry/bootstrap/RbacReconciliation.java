@@ -19,7 +19,7 @@ import tools.jackson.databind.node.ObjectNode;
 final class RbacReconciliation {
 
     private static final String GROUP = "rbac.authorization.k8s.io/";
-    private static final String AUTOUPDATE = "rbac.authorization.kubernetes.io/autoupdate";
+    private static final String AUTOUPDATE_ANNOTATION = "rbac.authorization.kubernetes.io/autoupdate";
 
     private RbacReconciliation() {}
 
@@ -33,7 +33,7 @@ final class RbacReconciliation {
         ObjectNode next = existing.deepCopy();
         if (existing.path("metadata")
                 .path("annotations")
-                .path(AUTOUPDATE)
+                .path(AUTOUPDATE_ANNOTATION)
                 .asString("")
                 .equals("false")) {
             return next;
@@ -50,7 +50,7 @@ final class RbacReconciliation {
             Rights permissions = new Rights(Rule.all(existing.path("rules")), "");
             for (JsonNode rule : expected.path("rules")) {
                 if (!permissions.include(Rule.of(rule))) {
-                    list(next, "rules").add(rule);
+                    ensureArray(next, "rules").add(rule);
                 }
             }
         }
@@ -58,14 +58,14 @@ final class RbacReconciliation {
         List<Subject> subjects = Binding.of(existing).subjects();
         for (JsonNode subject : expected.path("subjects")) {
             if (!subjects.contains(Subject.of(subject, namespace))) {
-                list(next, "subjects").add(subject);
+                ensureArray(next, "subjects").add(subject);
             }
         }
         return next;
     }
 
     /** Returns the array in a field, which may be absent or null. */
-    private static ArrayNode list(ObjectNode object, String field) {
+    private static ArrayNode ensureArray(ObjectNode object, String field) {
         return object.get(field) instanceof ArrayNode existing ? existing : object.putArray(field);
     }
 }

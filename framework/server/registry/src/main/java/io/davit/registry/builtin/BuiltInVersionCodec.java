@@ -45,7 +45,7 @@ final class BuiltInVersionCodec implements VersionCodec {
         this.converter = kind.converter();
         this.strategy = strategy;
         this.view = converter != Converter.IDENTITY
-                ? this::converted
+                ? this::convertToServed
                 : strategy instanceof HiddenFields ? this::render : ObjectView.AS_STORED;
     }
 
@@ -73,8 +73,8 @@ final class BuiltInVersionCodec implements VersionCodec {
         return toDecoded(codec.decode(tree));
     }
 
-    private static Decoded toDecoded(io.davit.kinds.codec.Decoded read) {
-        return new Decoded(read.object(), read.warnings(), read.strictError());
+    private static Decoded toDecoded(io.davit.kinds.codec.Decoded decoded) {
+        return new Decoded(decoded.object(), decoded.warnings(), decoded.strictError());
     }
 
     @Override
@@ -114,7 +114,7 @@ final class BuiltInVersionCodec implements VersionCodec {
         ObjectNode served = workingToServed(working.deepCopy());
         codec.normalize(served);
         if (strategy instanceof HiddenFields hidden) {
-            hidden.hide(served);
+            hidden.removeHiddenFields(served);
         }
         return served;
     }
@@ -151,7 +151,7 @@ final class BuiltInVersionCodec implements VersionCodec {
     }
 
     @Override
-    public @Nullable ScalePaths scale() {
+    public @Nullable ScalePaths scalePaths() {
         return definition.subresource("scale") == null ? null : ScalePaths.WORKLOAD;
     }
 
@@ -163,12 +163,14 @@ final class BuiltInVersionCodec implements VersionCodec {
         return codec;
     }
 
-    private byte[] converted(CachedObject object) {
+    private byte[] convertToServed(CachedObject object) {
         return Json.bytes(workingToServed(object.tree()));
     }
 
     private byte[] render(CachedObject object) {
         ObjectNode tree = object.tree();
-        return strategy instanceof HiddenFields hidden && hidden.hide(tree) ? Json.bytes(tree) : object.json();
+        return strategy instanceof HiddenFields hidden && hidden.removeHiddenFields(tree)
+                ? Json.bytes(tree)
+                : object.json();
     }
 }

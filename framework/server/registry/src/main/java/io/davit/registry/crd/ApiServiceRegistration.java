@@ -81,7 +81,7 @@ final class ApiServiceRegistration {
             if ("true".equals(existing.labels().get(AUTOMANAGED_LABEL))) {
                 left |= desired == null
                         ? needsRetry(existing.name(), () -> delete(existing))
-                        : !Json.same(existing.read(SPEC_READER), spec(desired))
+                        : !Json.same(existing.readMemoized(SPEC_READER), spec(desired))
                                 && needsRetry(existing.name(), () -> repair(existing, desired));
             }
         }

@@ -33,25 +33,25 @@ final class Crd {
             Set.of("create", "delete", "deletecollection", "get", "list", "patch", "update", "watch");
     private static final Set<String> SUBRESOURCE_VERBS = Set.of("get", "patch", "update");
 
-    private final CachedObject state;
+    private final CachedObject cachedObject;
     private final ObjectNode crd;
 
     /** Versions with identical schemas share one parsed schema. */
     private final Map<ObjectNode, Schema> schemas = new HashMap<>();
 
-    Crd(CachedObject state) {
-        this.state = state;
-        this.crd = state.tree();
+    Crd(CachedObject cachedObject) {
+        this.cachedObject = cachedObject;
+        this.crd = cachedObject.tree();
     }
 
     /** One entry of {@code spec.versions}. */
     record Version(String name, ObjectNode json) {
 
-        boolean served() {
+        boolean isServed() {
             return json.path("served").asBoolean(false);
         }
 
-        boolean storage() {
+        boolean isStorage() {
             return json.path("storage").asBoolean(false);
         }
 
@@ -90,7 +90,7 @@ final class Crd {
     /** Returns the storage version. A valid CRD has exactly one. */
     String storageVersion() {
         return versions().stream()
-                .filter(Version::storage)
+                .filter(Version::isStorage)
                 .map(Version::name)
                 .findFirst()
                 .orElse("");
@@ -101,7 +101,7 @@ final class Crd {
      *
      * @param broken whether it cannot be served although its names are accepted
      */
-    ResourceDefinition resource(Version version, boolean broken) {
+    ResourceDefinition toResourceDefinition(Version version, boolean broken) {
         JsonNode names = crd.path("status").path("acceptedNames");
         GroupVersionKind kind =
                 new GroupVersionKind(group(), version.name(), names.path("kind").asString(""));
@@ -110,21 +110,21 @@ final class Crd {
         ResourceDefinition.Builder definition = ResourceDefinition.builder(kind, plural())
                 .singular(names.path("singular").asString(""))
                 .listKind(names.path("listKind").asString(""))
-                .shortNames(strings(names.path("shortNames")))
-                .categories(strings(names.path("categories")))
+                .shortNames(toStrings(names.path("shortNames")))
+                .categories(toStrings(names.path("categories")))
                 .namespaced(namespaced())
                 .verbs(broken ? Set.of() : VERBS)
-                .custom(true)
+                .customResource(true)
                 .schema(() -> schema)
-                .describedSchema(describedSchema(state, version.name()))
+                .describedSchema(describedSchema(cachedObject, version.name()))
                 .selectableFields(selectableFields(version))
-                .table(() -> TablePrinters.custom(columns))
+                .table(() -> TablePrinters.forCustomColumns(columns))
                 .requiresResourceVersion(true)
                 .deprecationWarning(deprecationWarning(version, kind));
         if (hasStatus(version)) {
             definition.subresource(new Subresource("status", kind, false, SUBRESOURCE_VERBS));
         }
-        if (scale(version) != null) {
+        if (scalePaths(version) != null) {
             GroupVersionKind scale = new GroupVersionKind("autoscaling", "v1", "Scale");
             definition.subresource(new Subresource("scale", scale, true, SUBRESOURCE_VERBS));
         }
@@ -159,12 +159,12 @@ final class Crd {
     }
 
     /** Returns a version that serves objects as stored, without conversion, pruning or defaulting. */
-    ServedVersion asStored(StoredResource storedResource, RenderCache renderCache) {
+    ServedVersion unconvertedVersion(StoredResource storedResource, RenderCache renderCache) {
         Version stored = versions().stream()
-                .filter(Version::storage)
+                .filter(Version::isStorage)
                 .findFirst()
                 .orElseThrow(() -> new IllegalStateException("the CRD has no storage version"));
-        ResourceDefinition resource = resource(stored, false);
+        ResourceDefinition resource = toResourceDefinition(stored, false);
         VersionConverter untouched = new VersionConverter(Map.of(), apiVersion(stored.name()), false, Conversion.NONE);
         return new ServedVersion(
                 storedResource, resource, new CustomVersionCodec(resource, untouched, null, renderCache));
@@ -194,21 +194,21 @@ final class Crd {
         return version.json().path("subresources").has("status");
     }
 
-    static @Nullable ScalePaths scale(Version version) {
+    static @Nullable ScalePaths scalePaths(Version version) {
         JsonNode scale = version.json().path("subresources").path("scale");
         if (!scale.isObject()) {
             return null;
         }
         return new ScalePaths(
-                path(scale.path("specReplicasPath").asString("")),
-                path(scale.path("statusReplicasPath").asString("")),
-                path(scale.path("labelSelectorPath").asString("")));
+                splitJsonPath(scale.path("specReplicasPath").asString("")),
+                splitJsonPath(scale.path("statusReplicasPath").asString("")),
+                splitJsonPath(scale.path("labelSelectorPath").asString("")));
     }
 
     private static List<SelectableField> selectableFields(Version version) {
         List<SelectableField> fields = new ArrayList<>();
         for (JsonNode field : version.json().path("selectableFields")) {
-            List<String> path = path(field.path("jsonPath").asString(""));
+            List<String> path = splitJsonPath(field.path("jsonPath").asString(""));
             fields.add(new SelectableField(String.join(".", path), path, ""));
         }
         return fields;
@@ -239,7 +239,7 @@ final class Crd {
         }
         String plain = kind.apiVersion() + " " + kind.kind() + " is deprecated";
         return versions().stream()
-                .filter(other -> other.served() && !isDeprecated(other))
+                .filter(other -> other.isServed() && !isDeprecated(other))
                 .map(Version::name)
                 .filter(other -> VersionPriority.BEST_FIRST.compare(other, version.name()) < 0)
                 .min(VersionPriority.BEST_FIRST)
@@ -252,12 +252,12 @@ final class Crd {
     }
 
     /** Splits a simple JSON path such as {@code .spec.replicas} into field names. */
-    private static List<String> path(String jsonPath) {
+    private static List<String> splitJsonPath(String jsonPath) {
         String trimmed = jsonPath.startsWith(".") ? jsonPath.substring(1) : jsonPath;
         return trimmed.isEmpty() ? List.of() : List.of(trimmed.split("\\."));
     }
 
-    private static List<String> strings(JsonNode list) {
+    private static List<String> toStrings(JsonNode list) {
         return list.values().stream().map(text -> text.asString("")).toList();
     }
 }

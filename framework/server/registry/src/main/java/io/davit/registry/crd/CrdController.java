@@ -93,7 +93,7 @@ public final class CrdController implements AutoCloseable {
     }
 
     /** Returns the hook that updates the served resources before a CRD update is acknowledged. */
-    public WriteHook hook() {
+    public WriteHook writeHook() {
         return new WriteHook() {
             @Override
             public void afterUpdate(ObjectNode object, ObjectNode old) {
@@ -141,7 +141,7 @@ public final class CrdController implements AutoCloseable {
         boolean requeue = false;
         for (Map.Entry<String, ServedCrd> each : all.entrySet()) {
             CrdSummary crdSummary = each.getValue().summary();
-            long revision = crdSummary.state().revision();
+            long revision = crdSummary.cachedObject().revision();
             if (!crdSummary.isSettled() || syncedRevisions.getOrDefault(each.getKey(), 0L) != revision) {
                 requeue |= trySync(each.getKey(), each.getValue(), all.values());
                 syncedRevisions.put(each.getKey(), revision);
@@ -152,9 +152,9 @@ public final class CrdController implements AutoCloseable {
     }
 
     /** A failure for one CRD does not block the others. */
-    private boolean trySync(String name, ServedCrd one, Collection<ServedCrd> all) {
+    private boolean trySync(String name, ServedCrd servedCrd, Collection<ServedCrd> all) {
         try {
-            return sync(one, all);
+            return sync(servedCrd, all);
         } catch (RuntimeException e) {
             LOG.log(Level.WARNING, "failed to sync the CRD " + name + ", will retry", e);
             return true;
@@ -162,11 +162,11 @@ public final class CrdController implements AutoCloseable {
     }
 
     /** Syncs one CRD. Returns true if it needs another sync. */
-    private boolean sync(ServedCrd one, Collection<ServedCrd> all) {
-        CrdSummary crdSummary = one.summary();
+    private boolean sync(ServedCrd servedCrd, Collection<ServedCrd> all) {
+        CrdSummary crdSummary = servedCrd.summary();
         ObjectNode crd = crdSummary.crd();
         if (crdSummary.isTerminating()) {
-            return Meta.of(crd).finalizers().contains(CLEANUP_FINALIZER) && cleanUp(one);
+            return Meta.of(crd).finalizers().contains(CLEANUP_FINALIZER) && cleanUp(servedCrd);
         }
         List<ObjectNode> sameGroup = all.stream()
                 .map(ServedCrd::summary)
@@ -182,9 +182,9 @@ public final class CrdController implements AutoCloseable {
         }
         ApprovalPolicy.condition(crd).ifPresent(condition -> setCondition(next, condition));
         if (!next.equals(crd)) {
-            ObjectNode tree = crdSummary.state().tree();
+            ObjectNode tree = crdSummary.cachedObject().tree();
             tree.set("status", next.get("status"));
-            write(crdSummary.state(), tree);
+            writeCrd(crdSummary.cachedObject(), tree);
         }
         return false;
     }
@@ -200,12 +200,12 @@ public final class CrdController implements AutoCloseable {
 
     private void setCondition(ObjectNode crd, Condition condition) {
         boolean value = condition.status().equals("True");
-        Conditions.set(crd, condition.type(), value, condition.reason(), condition.message(), now());
+        Conditions.set(crd, condition.type(), value, condition.reason(), condition.message(), currentTimestamp());
     }
 
     /** Deletes the custom resources of a terminating CRD, and removes its finalizer when none remain. */
-    private boolean cleanUp(ServedCrd one) {
-        CachedObject state = one.summary().state();
+    private boolean cleanUp(ServedCrd servedCrd) {
+        CachedObject state = servedCrd.summary().cachedObject();
         ObjectNode crd = state.tree();
         if (Conditions.find(crd, "Terminating").path("reason").asString("").equals("InstanceDeletionPending")) {
             Conditions.set(
@@ -214,13 +214,13 @@ public final class CrdController implements AutoCloseable {
                     true,
                     "InstanceDeletionInProgress",
                     "CustomResource deletion is in progress",
-                    now());
-            write(state, crd);
+                    currentTimestamp());
+            writeCrd(state, crd);
             return true;
         }
-        StoredResource storedResource = one.storedResource();
+        StoredResource storedResource = servedCrd.storedResource();
         if (storedResource != null) {
-            String problem = finalizer.deleteAll(one, storedResource);
+            String problem = finalizer.deleteAll(servedCrd, storedResource);
             if (!problem.isEmpty()) {
                 Conditions.set(
                         crd,
@@ -228,30 +228,31 @@ public final class CrdController implements AutoCloseable {
                         true,
                         "InstanceDeletionFailed",
                         "could not issue all deletes: " + problem,
-                        now());
+                        currentTimestamp());
                 if (!crd.equals(state.tree())) {
-                    write(state, crd);
+                    writeCrd(state, crd);
                 }
             }
             if (!CrdFinalizer.isEmpty(storedResource)) {
                 return true;
             }
         }
-        Conditions.set(crd, "Terminating", false, "InstanceDeletionCompleted", "removed all instances", now());
+        Conditions.set(
+                crd, "Terminating", false, "InstanceDeletionCompleted", "removed all instances", currentTimestamp());
         List<String> finalizers = new ArrayList<>(Meta.of(crd).finalizers());
         finalizers.remove(CLEANUP_FINALIZER);
         Meta.of(crd).finalizers(finalizers);
         if (finalizers.isEmpty()) {
             crds.store().compareAndSet(state.key(), state.revision(), null);
         } else {
-            write(state, crd);
+            writeCrd(state, crd);
         }
         return false;
     }
 
     /** A conflict is resolved by the next sync, which the winning write triggers. */
-    private void write(CachedObject state, ObjectNode next) {
-        ManagedFields.update(state.tree(), next, crdVersion, MANAGER, now());
+    private void writeCrd(CachedObject state, ObjectNode next) {
+        ManagedFields.update(state.tree(), next, crdVersion, MANAGER, currentTimestamp());
         crds.store().compareAndSet(state.key(), state.revision(), Json.bytes(StoredJson.inStorageOrder(next)));
     }
 
@@ -259,7 +260,7 @@ public final class CrdController implements AutoCloseable {
         return crd.get("status") instanceof ObjectNode existing ? existing : crd.putObject("status");
     }
 
-    private String now() {
+    private String currentTimestamp() {
         return clock.instant().truncatedTo(ChronoUnit.SECONDS).toString();
     }
 }

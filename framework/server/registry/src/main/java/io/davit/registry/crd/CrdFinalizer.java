@@ -44,10 +44,10 @@ final class CrdFinalizer {
      * Deletes all objects in their stored version, so that a broken conversion webhook cannot prevent it. Returns the errors as text; empty
      * when there were none.
      */
-    String deleteAll(ServedCrd one, StoredResource storedResource) {
+    String deleteAll(ServedCrd servedCrd, StoredResource storedResource) {
         WatchCache cache = storedResource.cache();
         watchers.add(cache.watch(cache.revision(), requeue));
-        ServedVersion stored = servedCrds.asStored(one, storedResource);
+        ServedVersion stored = servedCrds.unconvertedVersion(servedCrd, storedResource);
         Set<String> problems = new LinkedHashSet<>();
         for (CachedObject object : cache.list(storedResource.prefix()).objects()) {
             ResourceTarget target = ResourceTarget.of(stored, storedResource.namespaceOf(object.key()), object.name());

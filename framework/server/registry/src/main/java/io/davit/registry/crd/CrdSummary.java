@@ -16,10 +16,10 @@ import tools.jackson.databind.node.ObjectNode;
  * A CRD revision without its schemas, which make up most of its size. It suffices for computing names and conditions
  * and for detecting changes, without reparsing all CRDs.
  *
- * @param state the complete CRD
+ * @param cachedObject the complete CRD
  * @param crd the CRD without its schemas; must not be modified
  */
-record CrdSummary(CachedObject state, ObjectNode crd) {
+record CrdSummary(CachedObject cachedObject, ObjectNode crd) {
 
     static CrdSummary of(CachedObject state, ObjectNode whole) {
         ObjectNode crd = Json.object();

@@ -31,11 +31,11 @@ final class CustomResourceView implements ObjectView {
 
     @Override
     public byte[] render(CachedObject object) {
-        return bytes(object);
+        return renderCached(object);
     }
 
     @Override
-    public byte[] bytes(CachedObject object) {
+    public byte[] renderCached(CachedObject object) {
         return object.isShownAsStored(this)
                 ? object.json()
                 : renderAll(List.of(object)).getFirst();

@@ -57,7 +57,7 @@ final class CustomVersionCodec implements VersionCodec {
     }
 
     private static Schema objectMeta() {
-        Schema any = BuiltInSchemas.of(new GroupVersionKind("meta.k8s.io", "v1", "PartialObjectMetadata"));
+        Schema any = BuiltInSchemas.schemaFor(new GroupVersionKind("meta.k8s.io", "v1", "PartialObjectMetadata"));
         return Objects.requireNonNull(any.property("metadata"), "a schema of metadata");
     }
 
@@ -70,7 +70,7 @@ final class CustomVersionCodec implements VersionCodec {
                     YamlBody document = YamlBody.read(body.bytes());
                     yield decode(document.root(), document.problems(), body.bytes());
                 } catch (YamlBody.InvalidYamlException e) {
-                    throw KindCodec.unrecognized(definition.kind(), e.message(), body.bytes());
+                    throw KindCodec.unrecognizedKindError(definition.kind(), e.message(), body.bytes());
                 }
             }
             case PROTOBUF ->
@@ -140,7 +140,7 @@ final class CustomVersionCodec implements VersionCodec {
 
     private ApiException missingFieldError(String description, byte[] body) {
         String text = new String(body, StandardCharsets.UTF_8);
-        return KindCodec.unrecognized(
+        return KindCodec.unrecognizedKindError(
                 definition.kind(), "Object '" + description + "' is missing in '" + text + "'", body);
     }
 
@@ -251,7 +251,7 @@ final class CustomVersionCodec implements VersionCodec {
     }
 
     @Override
-    public @Nullable ScalePaths scale() {
+    public @Nullable ScalePaths scalePaths() {
         return scale;
     }
 }

@@ -13,7 +13,7 @@ import tools.jackson.databind.node.ObjectNode;
 /** Warns when a finalizer that is not domain-qualified is added to a custom resource. */
 final class FinalizerNames {
 
-    private static final List<String> STANDARD = List.of("orphan", "foregroundDeletion", "kubernetes");
+    private static final List<String> STANDARD_FINALIZERS = List.of("orphan", "foregroundDeletion", "kubernetes");
     private static final String CONFLICT_HINT = " to avoid accidental conflicts with other finalizer writers";
 
     private FinalizerNames() {}
@@ -26,7 +26,7 @@ final class FinalizerNames {
         for (String name : added) {
             String prefix = "metadata.finalizers: " + Json.quote(name) + ": ";
             Labels.key(name).forEach(problem -> warn.accept(prefix + problem));
-            if (!name.contains("/") && !STANDARD.contains(name)) {
+            if (!name.contains("/") && !STANDARD_FINALIZERS.contains(name)) {
                 warn.accept(prefix + "prefer a domain-qualified finalizer name"
                         + (name.contains(".") ? " including a path (/)" : "") + CONFLICT_HINT);
             }

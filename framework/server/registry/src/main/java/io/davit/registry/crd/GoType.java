@@ -7,7 +7,7 @@ final class GoType {
 
     private GoType() {}
 
-    static String of(JsonNode value) {
+    static String nameOf(JsonNode value) {
         return switch (value.getNodeType()) {
             case STRING -> "string";
             case BOOLEAN -> "bool";

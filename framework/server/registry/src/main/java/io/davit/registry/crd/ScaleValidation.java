@@ -36,7 +36,8 @@ final class ScaleValidation {
         if (!paths.selector().isEmpty()) {
             JsonNode selector = find(object, paths.selector(), "", errors);
             if (selector != null && !selector.isString()) {
-                errors.invalid(field(paths.selector()), "", wrongType(paths.selector(), selector, "string"));
+                errors.invalid(
+                        toFieldPath(paths.selector()), "", wrongTypeMessage(paths.selector(), selector, "string"));
             }
         }
     }
@@ -47,11 +48,11 @@ final class ScaleValidation {
             return;
         }
         if (!replicas.isIntegralNumber() || !replicas.canConvertToLong()) {
-            errors.invalid(field(path), 0, wrongType(path, replicas, "int64"));
+            errors.invalid(toFieldPath(path), 0, wrongTypeMessage(path, replicas, "int64"));
         } else if (replicas.longValue() < 0) {
-            errors.invalid(field(path), replicas, "should be a non-negative integer");
+            errors.invalid(toFieldPath(path), replicas, "should be a non-negative integer");
         } else if (replicas.longValue() > Integer.MAX_VALUE) {
-            errors.invalid(field(path), replicas, "should be less than or equal to " + Integer.MAX_VALUE);
+            errors.invalid(toFieldPath(path), replicas, "should be less than or equal to " + Integer.MAX_VALUE);
         }
     }
 
@@ -59,7 +60,10 @@ final class ScaleValidation {
         JsonNode at = object;
         for (int i = 0; i < path.size(); i++) {
             if (!(at instanceof ObjectNode map)) {
-                errors.invalid(field(path), empty, wrongType(path.subList(0, i + 1), at, "map[string]interface{}"));
+                errors.invalid(
+                        toFieldPath(path),
+                        empty,
+                        wrongTypeMessage(path.subList(0, i + 1), at, "map[string]interface{}"));
                 return null;
             }
             JsonNode next = map.get(path.get(i));
@@ -71,14 +75,14 @@ final class ScaleValidation {
         return at;
     }
 
-    private static FieldPath field(List<String> path) {
+    private static FieldPath toFieldPath(List<String> path) {
         return FieldPath.of("." + String.join(".", path));
     }
 
     /** Returns upstream's error message. */
-    private static String wrongType(List<String> path, JsonNode value, String expected) {
+    private static String wrongTypeMessage(List<String> path, JsonNode value, String expected) {
         return "." + String.join(".", path) + " accessor error: " + format(value) + " is of the type "
-                + GoType.of(value) + ", expected " + expected;
+                + GoType.nameOf(value) + ", expected " + expected;
     }
 
     /** A value as Go prints it. */

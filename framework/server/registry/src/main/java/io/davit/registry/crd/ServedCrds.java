@@ -59,7 +59,7 @@ final class ServedCrds {
         WatchCache.Snapshot stored = crds.cache().list(crds.prefix());
         for (CachedObject state : stored.objects()) {
             ServedCrd before = entries.get(state.name());
-            boolean unread = before == null || before.summary.state().revision() != state.revision();
+            boolean unread = before == null || before.summary.cachedObject().revision() != state.revision();
             now.put(state.name(), unread ? read(state, before) : before);
         }
         Set<ServedVersion> removed = servedVersions(entries);
@@ -92,14 +92,14 @@ final class ServedCrds {
     private ServedCrd read(CachedObject state, @Nullable ServedCrd before) {
         CrdSummary crdSummary = CrdSummary.of(state, state.tree());
         if (before == null || !before.summary.uid().equals(crdSummary.uid())) {
-            return serve(crdSummary, new Crd(state), null);
+            return toServedCrd(crdSummary, new Crd(state), null);
         }
         return before.summary.hasSameServingState(crdSummary)
                 ? new ServedCrd(crdSummary, before.storedResource, before.versions)
-                : serve(crdSummary, new Crd(state), before.storedResource);
+                : toServedCrd(crdSummary, new Crd(state), before.storedResource);
     }
 
-    private ServedCrd serve(CrdSummary crdSummary, Crd crd, @Nullable StoredResource existing) {
+    private ServedCrd toServedCrd(CrdSummary crdSummary, Crd crd, @Nullable StoredResource existing) {
         boolean broken = crd.isBroken();
         if (!crd.isServed() && !broken) {
             return new ServedCrd(crdSummary, existing, List.of());
@@ -113,9 +113,10 @@ final class ServedCrds {
         VersionConverter converter = crd.versionConverter(webhooks);
         List<ServedVersion> all = new ArrayList<>();
         for (Crd.Version version : crd.versions()) {
-            if (version.served()) {
-                ResourceDefinition resource = crd.resource(version, broken);
-                CustomVersionCodec codec = new CustomVersionCodec(resource, converter, Crd.scale(version), renderCache);
+            if (version.isServed()) {
+                ResourceDefinition resource = crd.toResourceDefinition(version, broken);
+                CustomVersionCodec codec =
+                        new CustomVersionCodec(resource, converter, Crd.scalePaths(version), renderCache);
                 all.add(new ServedVersion(storedResource, resource, codec));
             }
         }
@@ -143,8 +144,8 @@ final class ServedCrds {
     }
 
     /** Returns the storage version of a CRD's current revision. */
-    ServedVersion asStored(ServedCrd one, StoredResource storedResource) {
-        return new Crd(one.summary.state()).asStored(storedResource, renderCache);
+    ServedVersion unconvertedVersion(ServedCrd servedCrd, StoredResource storedResource) {
+        return new Crd(servedCrd.summary.cachedObject()).unconvertedVersion(storedResource, renderCache);
     }
 
     void close() {
@@ -162,7 +163,7 @@ final class ServedCrds {
         /** Forces watchers to relist, because their objects lack the new schema's defaults. */
         void restartWatches() {
             if (storedResource != null) {
-                storedResource.restartWatches(summary.state().revision());
+                storedResource.restartWatches(summary.cachedObject().revision());
             }
         }
     }

@@ -47,7 +47,7 @@ public final class TerminatingCrdAdmission implements AdmissionPlugin {
     public void admit(Attributes attributes) {
         ServedVersion servedVersion = attributes.target().servedVersion();
         if (attributes.operation() != Operation.CREATE
-                || !servedVersion.definition().custom()) {
+                || !servedVersion.definition().isCustomResource()) {
             return;
         }
         CachedObject crd =

@@ -74,11 +74,11 @@ final class WebhookConversion implements Conversion {
         String uid = UUID.randomUUID().toString();
         ObjectNode response;
         try {
-            response = client.call(endpoint, call.review(version, uid), TIMEOUT);
+            response = client.call(endpoint, call.buildReview(version, uid), TIMEOUT);
         } catch (WebhookCallException e) {
             throw call.conversionFailure(e.message());
         }
-        return call.read(call.convert(response, version, uid));
+        return call.readConvertedObjects(call.extractConvertedObjects(response, version, uid));
     }
 
     private static ApiException failure(String message) {
@@ -88,7 +88,7 @@ final class WebhookConversion implements Conversion {
     /** One webhook call and the validation of its response. */
     private record Call(List<ObjectNode> objects, String apiVersion) {
 
-        ObjectNode review(String version, String uid) {
+        ObjectNode buildReview(String version, String uid) {
             ObjectNode review = Json.object().put("kind", "ConversionReview").put("apiVersion", GROUP + "/" + version);
             ArrayNode list = review.putObject("request")
                     .put("uid", uid)
@@ -99,11 +99,11 @@ final class WebhookConversion implements Conversion {
         }
 
         /** Returns the objects of a successful response. The envelope is not validated for v1beta1. */
-        JsonNode convert(ObjectNode answer, String version, String uid) {
-            JsonNode response = answer.path("response");
+        JsonNode extractConvertedObjects(ObjectNode review, String version, String uid) {
+            JsonNode response = review.path("response");
             if (version.equals("v1")) {
                 String expected = GROUP + "/v1, Kind=ConversionReview";
-                String actual = kind(answer);
+                String actual = formatGvk(review);
                 if (!actual.equals(expected)) {
                     throw conversionFailure("expected webhook response of " + expected + ", got " + actual);
                 }
@@ -126,7 +126,7 @@ final class WebhookConversion implements Conversion {
             return response.path("convertedObjects");
         }
 
-        List<ObjectNode> read(JsonNode converted) {
+        List<ObjectNode> readConvertedObjects(JsonNode converted) {
             if (converted.size() != objects.size()) {
                 throw failure("conversion webhook for " + describeKind() + " returned " + converted.size()
                         + " objects, expected " + objects.size());
@@ -140,8 +140,8 @@ final class WebhookConversion implements Conversion {
 
         private ObjectNode validateConverted(int index, JsonNode converted) {
             ObjectNode original = objects.get(index);
-            String at =
-                    "conversion webhook for " + kind(original) + " returned invalid object at index " + index + ": ";
+            String at = "conversion webhook for " + formatGvk(original) + " returned invalid object at index " + index
+                    + ": ";
             if (!(converted instanceof ObjectNode object)) {
                 throw failure(at + "not a JSON object");
             }
@@ -166,14 +166,15 @@ final class WebhookConversion implements Conversion {
             requireUnchanged(original, "UID", before.uid(), metadata.path("uid").asString(""));
             String problem = restoreMetadata(original, object);
             if (problem != null) {
-                throw failure("conversion webhook for " + kind(original) + " returned invalid metadata: " + problem);
+                throw failure(
+                        "conversion webhook for " + formatGvk(original) + " returned invalid metadata: " + problem);
             }
             return object;
         }
 
         private static void requireUnchanged(ObjectNode original, String field, String expected, String actual) {
             if (!expected.equals(actual)) {
-                throw failure("conversion webhook for " + kind(original)
+                throw failure("conversion webhook for " + formatGvk(original)
                         + " returned invalid object: must have the same " + field + ": " + expected + " != " + actual);
             }
         }
@@ -183,12 +184,12 @@ final class WebhookConversion implements Conversion {
         }
 
         private String describeKind() {
-            return kind(objects.getFirst());
+            return formatGvk(objects.getFirst());
         }
     }
 
     /** A kind as upstream's messages write it, such as {@code example.com/v1, Kind=Thing}. */
-    private static String kind(ObjectNode object) {
+    private static String formatGvk(ObjectNode object) {
         String apiVersion = object.path("apiVersion").asString("");
         String groupVersion = apiVersion.contains("/") || apiVersion.isEmpty() ? apiVersion : "/" + apiVersion;
         return (groupVersion.isEmpty() ? "/" : groupVersion) + ", Kind="
@@ -204,7 +205,7 @@ final class WebhookConversion implements Conversion {
             return "missing metadata in converted object";
         }
         if (!(convertedMetadata instanceof ObjectNode sent)) {
-            return "invalid metadata of type " + GoType.of(convertedMetadata) + " in converted object";
+            return "invalid metadata of type " + GoType.nameOf(convertedMetadata) + " in converted object";
         }
         ObjectNode metadata = Meta.of(original).node().deepCopy();
         for (String field : List.of("labels", "annotations")) {
@@ -214,7 +215,7 @@ final class WebhookConversion implements Conversion {
                 continue;
             }
             if (!(values instanceof ObjectNode map)) {
-                return "invalid metadata." + field + " of type " + GoType.of(values) + " in converted object";
+                return "invalid metadata." + field + " of type " + GoType.nameOf(values) + " in converted object";
             }
             String problem = Json.same(map, metadata.path(field)) ? null : problem(field, map);
             if (problem != null) {
@@ -231,7 +232,7 @@ final class WebhookConversion implements Conversion {
         for (Map.Entry<String, JsonNode> entry : map.properties()) {
             if (!entry.getValue().isString()) {
                 return "metadata." + field + "[" + entry.getKey() + "] must be a string, but is "
-                        + GoType.of(entry.getValue()) + " in converted object";
+                        + GoType.nameOf(entry.getValue()) + " in converted object";
             }
             texts.put(entry.getKey(), entry.getValue().stringValue());
         }

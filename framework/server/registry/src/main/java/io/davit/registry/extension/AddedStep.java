@@ -3,7 +3,7 @@ package io.davit.registry.extension;
 import io.davit.rbac.Authorizer;
 import io.davit.registry.admission.AdmissionPlugin;
 import io.davit.registry.admission.Attributes;
-import io.davit.registry.policy.AdmittedRequest;
+import io.davit.registry.policy.VersionedAdmissionRequest;
 import io.davit.registry.resource.Catalog;
 import java.util.List;
 
@@ -54,7 +54,7 @@ public final class AddedStep implements AdmissionPlugin {
     }
 
     private AdmissionRequest request(Attributes attributes) {
-        return new AdmissionRequest(attributes, new AdmittedRequest(attributes, catalog, authorizer));
+        return new AdmissionRequest(attributes, new VersionedAdmissionRequest(attributes, catalog, authorizer));
     }
 
     /** The server's own writes are exempt, because rejecting them would prevent startup. */

@@ -6,7 +6,7 @@ import io.davit.model.json.Json;
 import io.davit.policy.MatchedVersion;
 import io.davit.registry.admission.Attributes;
 import io.davit.registry.admission.Operation;
-import io.davit.registry.policy.AdmittedRequest;
+import io.davit.registry.policy.VersionedAdmissionRequest;
 import io.davit.registry.request.Caller;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.node.ObjectNode;
@@ -15,11 +15,11 @@ import tools.jackson.databind.node.ObjectNode;
 public final class AdmissionRequest {
 
     private final Attributes attributes;
-    private final AdmittedRequest admitted;
+    private final VersionedAdmissionRequest admitted;
     private final MatchedVersion version;
     private @Nullable ObjectNode original;
 
-    AdmissionRequest(Attributes attributes, AdmittedRequest admitted) {
+    AdmissionRequest(Attributes attributes, VersionedAdmissionRequest admitted) {
         this.attributes = attributes;
         this.admitted = admitted;
         this.version = admitted.requestVersion();
@@ -111,7 +111,7 @@ public final class AdmissionRequest {
     void commitChanges() {
         ObjectNode object = original == null ? null : admitted.object(version);
         if (object != null && !object.equals(original)) {
-            admitted.replace(version, admitted.decode(version, object).object());
+            admitted.replaceObject(version, admitted.decode(version, object).object());
         }
     }
 }

@@ -66,7 +66,7 @@ public final class ObjectMetaValidation {
             errors.invalid(METADATA.child("generation"), meta.generation(), "must be greater than or equal to 0");
         }
         validateContent(meta, errors);
-        if (!definition.custom()) {
+        if (!definition.isCustomResource()) {
             validateKnownFinalizers(meta, errors);
         }
     }
@@ -84,7 +84,7 @@ public final class ObjectMetaValidation {
         for (int i = 0; i < checks.immutabilityChecks(); i++) {
             validateChange(object, old, errors);
         }
-        for (int i = 0; i < checks.finalizerChecks() && !definition.custom(); i++) {
+        for (int i = 0; i < checks.finalizerChecks() && !definition.isCustomResource(); i++) {
             validateKnownFinalizers(meta, errors);
         }
         for (int i = 0; i < checks.fullChecks(); i++) {
@@ -249,8 +249,8 @@ public final class ObjectMetaValidation {
         }
     }
 
-    private static void validateImmutable(String field, Meta now, Meta before, FieldErrors errors) {
-        JsonNode value = now.node().path(field);
+    private static void validateImmutable(String field, Meta updated, Meta before, FieldErrors errors) {
+        JsonNode value = updated.node().path(field);
         if (!value.equals(before.node().path(field))) {
             errors.invalid(METADATA.child(field), value.isMissingNode() ? null : (Object) value, "field is immutable");
         }

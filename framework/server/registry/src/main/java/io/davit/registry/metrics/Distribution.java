@@ -18,7 +18,7 @@ public final class Distribution {
         this.counts = new AtomicLongArray(bounds.length + 1);
     }
 
-    public void add(long value) {
+    public void observe(long value) {
         int bucket = 0;
         while (bucket < bounds.length && value > bounds[bucket]) {
             bucket++;

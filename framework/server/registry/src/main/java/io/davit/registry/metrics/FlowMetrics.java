@@ -9,26 +9,26 @@ public final class FlowMetrics {
     private static final String LEVEL_LABEL = "priority_level";
     private static final String SCHEMA_LABEL = "flow_schema";
 
-    public static final Counter REJECTED = new Counter(
+    public static final Counter REJECTED_REQUESTS = new Counter(
             "apiserver_flowcontrol_rejected_requests_total",
             "Number of requests rejected by API Priority and Fairness.",
             LEVEL_LABEL,
             SCHEMA_LABEL,
             "reason");
 
-    public static final Counter DISPATCHED = new Counter(
+    public static final Counter DISPATCHED_REQUESTS = new Counter(
             "apiserver_flowcontrol_dispatched_requests_total",
             "Number of requests dispatched for execution.",
             LEVEL_LABEL,
             SCHEMA_LABEL);
 
-    public static final Gauge WAITING = new Gauge(
+    public static final Gauge WAITING_REQUESTS = new Gauge(
             "apiserver_flowcontrol_current_inqueue_requests",
             "Number of requests waiting in queues.",
             LEVEL_LABEL,
             SCHEMA_LABEL);
 
-    public static final Gauge EXECUTING = new Gauge(
+    public static final Gauge EXECUTING_REQUESTS = new Gauge(
             "apiserver_flowcontrol_current_executing_requests",
             "Number of requests executing. Watches count only during initialization.",
             LEVEL_LABEL,
@@ -77,10 +77,10 @@ public final class FlowMetrics {
             LEVEL_LABEL);
 
     public static final List<Metric<?>> ALL = List.of(
-            REJECTED,
-            DISPATCHED,
-            WAITING,
-            EXECUTING,
+            REJECTED_REQUESTS,
+            DISPATCHED_REQUESTS,
+            WAITING_REQUESTS,
+            EXECUTING_REQUESTS,
             EXECUTING_SEATS,
             WAIT_DURATION,
             EXECUTION_DURATION,

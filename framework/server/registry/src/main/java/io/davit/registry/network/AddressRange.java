@@ -37,13 +37,13 @@ record AddressRange(String cidr, long first, long last) {
     }
 
     /** The n-th address, counted from 0. */
-    String address(long n) {
+    String addressAt(long n) {
         long number = first + n;
         return (number >> 24 & 255) + "." + (number >> 16 & 255) + "." + (number >> 8 & 255) + "." + (number & 255);
     }
 
     /** Returns the network address. */
-    String network() {
+    String networkAddress() {
         return cidr.substring(0, cidr.indexOf('/'));
     }
 

@@ -93,8 +93,8 @@ public final class AllocationRepairController implements AutoCloseable {
     /** Runs one round. */
     void runOnce() {
         // Allocation precedes the write of a Service, so read the allocations before the Services.
-        Map<String, Long> allocatedAddresses = addresses.allocated();
-        Map<Integer, Long> allocatedPorts = ports.allocated();
+        Map<String, Long> allocatedAddresses = addresses.allocatedAddresses();
+        Map<Integer, Long> allocatedPorts = ports.allocatedPorts();
         store.catchUp();
         Set<String> usedAddresses = new HashSet<>();
         Set<Integer> usedPorts = new HashSet<>();

@@ -104,13 +104,13 @@ final class ClusterIpAllocator {
                 ranges().stream().flatMap(range -> range.bands().stream()).toList();
         for (AddressRange band : bands) {
             for (int i = 0; i < RANDOM_ATTEMPTS; i++) {
-                String address = band.address(random.nextLong(band.size()));
+                String address = band.addressAt(random.nextLong(band.size()));
                 if (allocate(address, namespace, service)) {
                     return address;
                 }
             }
             for (long n = 0; n < band.size(); n++) {
-                String address = band.address(n);
+                String address = band.addressAt(n);
                 if (isFree(address) && allocate(address, namespace, service)) {
                     return address;
                 }
@@ -144,7 +144,7 @@ final class ClusterIpAllocator {
      * Returns the addresses that are allocated to Services, with their revisions. IPAddress objects of other managers
      * are ignored.
      */
-    Map<String, Long> allocated() {
+    Map<String, Long> allocatedAddresses() {
         StoredResource stored = catalog.require(IP_ADDRESSES).stored();
         Map<String, Long> allocated = new HashMap<>();
         for (CachedObject object : stored.cache().list(stored.prefix()).objects()) {

@@ -37,7 +37,7 @@ final class NodePortAllocator {
     }
 
     /** Returns the allocated ports, with their revisions. */
-    Map<Integer, Long> allocated() {
+    Map<Integer, Long> allocatedPorts() {
         Map<Integer, Long> allocated = new HashMap<>();
         for (Entry entry : store.list(PREFIX, null, 0, 0).entries()) {
             allocated.put(Integer.valueOf(entry.key().substring(PREFIX.length())), entry.modRevision());

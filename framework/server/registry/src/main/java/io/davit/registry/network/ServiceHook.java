@@ -34,7 +34,7 @@ public final class ServiceHook implements WriteHook {
     public Runnable beforeCreate(ObjectNode object, boolean dryRun) {
         Allocations allocations = new Allocations(object, dryRun);
         try {
-            ServiceAllocation.create(object, allocations);
+            ServiceAllocation.allocateOnCreate(object, allocations);
         } catch (RuntimeException e) {
             allocations.undo();
             throw e;
@@ -46,7 +46,7 @@ public final class ServiceHook implements WriteHook {
     public Runnable beforeUpdate(ObjectNode object, ObjectNode old, boolean dryRun) {
         Allocations allocations = new Allocations(object, dryRun);
         try {
-            ServiceAllocation.update(object, old, allocations);
+            ServiceAllocation.allocateOnUpdate(object, old, allocations);
         } catch (RuntimeException e) {
             allocations.undo();
             throw e;
@@ -99,7 +99,7 @@ public final class ServiceHook implements WriteHook {
                 // A dry run cannot predict the address, so it returns the network address.
                 return addresses.ranges().stream()
                         .findFirst()
-                        .map(AddressRange::network)
+                        .map(AddressRange::networkAddress)
                         .orElseThrow(() -> ApiException.internal("failed to allocate a serviceIP: no range is ready"));
             }
             Meta meta = Meta.of(service);

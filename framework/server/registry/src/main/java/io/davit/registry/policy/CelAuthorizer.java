@@ -9,7 +9,7 @@ record CelAuthorizer(io.davit.rbac.Authorizer rights, Caller caller) implements 
 
     @Override
     public Decision authorize(Attributes attributes) {
-        io.davit.rbac.Decision decision = rights.decide(caller, action(attributes));
+        io.davit.rbac.Decision decision = rights.decide(caller, toAction(attributes));
         String failure = decision instanceof io.davit.rbac.Decision.Deny denied ? denied.failure() : "";
         return new Decision(decision.allowed(), decision.reason(), failure.isEmpty() ? null : failure);
     }
@@ -19,7 +19,7 @@ record CelAuthorizer(io.davit.rbac.Authorizer rights, Caller caller) implements 
         return new CelAuthorizer(rights, Caller.serviceAccount(namespace, name));
     }
 
-    private static Action action(Attributes attributes) {
+    private static Action toAction(Attributes attributes) {
         return switch (attributes) {
             case Path path -> new Action.OnPath(path.verb(), path.path());
             case Resource on ->

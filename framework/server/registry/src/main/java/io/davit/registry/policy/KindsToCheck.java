@@ -41,24 +41,24 @@ final class KindsToCheck {
     }
 
     /** Returns the kinds, sorted by group, version and name. */
-    static List<ResourceDefinition> of(JsonNode matchConstraints, Catalog catalog) {
+    static List<ResourceDefinition> resolve(JsonNode matchConstraints, Catalog catalog) {
         KindsToCheck kinds = new KindsToCheck(catalog.all());
         for (JsonNode rule : matchConstraints.path("resourceRules")) {
             // a rule that reaches the limit ends the search, skipping later rules
-            if (kinds.add(rule) == MAX_KINDS) {
+            if (kinds.addKindsOfRule(rule) == MAX_KINDS) {
                 break;
             }
         }
         return List.copyOf(kinds.kinds.values());
     }
 
-    private int add(JsonNode rule) {
-        List<String> groups = strings(rule.path("apiGroups"));
-        List<String> versions = strings(rule.path("apiVersions"));
+    private int addKindsOfRule(JsonNode rule) {
+        List<String> groups = toStrings(rule.path("apiGroups"));
+        List<String> versions = toStrings(rule.path("apiVersions"));
         if (hasWildcard(groups) || hasWildcard(versions)) {
             return 0;
         }
-        List<String> resources = strings(rule.path("resources")).stream()
+        List<String> resources = toStrings(rule.path("resources")).stream()
                 .filter(each -> !each.contains("*") && !each.contains("/"))
                 .toList();
         int count = 0;
@@ -93,7 +93,7 @@ final class KindsToCheck {
         return names.stream().anyMatch(each -> each.contains("*"));
     }
 
-    private static List<String> strings(JsonNode list) {
+    private static List<String> toStrings(JsonNode list) {
         List<String> texts = new ArrayList<>();
         list.forEach(each -> texts.add(each.asString("")));
         texts.sort(null);
@@ -101,9 +101,9 @@ final class KindsToCheck {
     }
 
     /** Uses the kind's OpenAPI schema, which describes metadata in more detail than a CRD does. */
-    static Type type(ResourceDefinition definition, String name) {
+    static Type celType(ResourceDefinition definition, String name) {
         Schema schema = definition.schema();
-        Type type = Type.ofResource(schema, name, definition.custom() ? ObjectMeta.SCHEMA : null);
+        Type type = Type.ofResource(schema, name, definition.isCustomResource() ? ObjectMeta.SCHEMA : null);
         // a CRD without a schema is typed as an object with a name
         return type == null
                 ? Objects.requireNonNull(
@@ -112,7 +112,7 @@ final class KindsToCheck {
     }
 
     private static final class ObjectMeta {
-        static final Schema SCHEMA = BuiltInSchemas.of(
+        static final Schema SCHEMA = BuiltInSchemas.schemaFor(
                 Objects.requireNonNull(TypeTable.get().struct("io.k8s.apimachinery.pkg.apis.meta.v1.ObjectMeta")));
     }
 }

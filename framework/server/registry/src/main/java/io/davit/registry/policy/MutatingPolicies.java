@@ -39,7 +39,7 @@ public final class MutatingPolicies implements AdmissionPlugin {
         this.catalog = catalog;
         this.authorizer = authorizer;
         this.params = new StoredParams(catalog);
-        this.policies = PolicyResources.index(
+        this.policies = PolicyResources.createIndex(
                 catalog, "mutatingadmissionpolicies", "mutatingadmissionpolicybindings", MutatingPolicy::of);
     }
 
@@ -58,9 +58,9 @@ public final class MutatingPolicies implements AdmissionPlugin {
         if (bound.isEmpty()) {
             return;
         }
-        AdmittedRequest request = new AdmittedRequest(attributes, catalog, authorizer);
+        VersionedAdmissionRequest request = new VersionedAdmissionRequest(attributes, catalog, authorizer);
         // policies are matched before any mutation
-        List<Invocation<MutatingPolicy>> invocations = Invocation.all(bound, request, params);
+        List<Invocation<MutatingPolicy>> invocations = Invocation.forRequest(bound, request, params);
         List<Rejection> rejections = new ArrayList<>();
         for (Invocation<MutatingPolicy> each : invocations) {
             if (each
@@ -100,7 +100,7 @@ public final class MutatingPolicies implements AdmissionPlugin {
      */
     private boolean invoke(
             Invocation.Ready<MutatingPolicy> invocation,
-            AdmittedRequest request,
+            VersionedAdmissionRequest request,
             boolean reinvocation,
             ReinvocationState rerun,
             List<Rejection> rejections) {
@@ -128,7 +128,9 @@ public final class MutatingPolicies implements AdmissionPlugin {
     }
 
     private boolean mutate(
-            Invocation.Ready<MutatingPolicy> invocation, AdmittedRequest request, List<Rejection> rejections) {
+            Invocation.Ready<MutatingPolicy> invocation,
+            VersionedAdmissionRequest request,
+            List<Rejection> rejections) {
         Mutator mutator = new Mutator(invocation, request, catalog);
         boolean mutated = false;
         for (MutatingPolicy.Mutation mutation : invocation.policy().mutations()) {

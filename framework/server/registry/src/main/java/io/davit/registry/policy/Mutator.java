@@ -21,10 +21,10 @@ import tools.jackson.databind.node.ObjectNode;
 final class Mutator {
 
     private final Invocation.Ready<MutatingPolicy> invocation;
-    private final AdmittedRequest request;
+    private final VersionedAdmissionRequest request;
     private final Catalog catalog;
 
-    Mutator(Invocation.Ready<MutatingPolicy> invocation, AdmittedRequest request, Catalog catalog) {
+    Mutator(Invocation.Ready<MutatingPolicy> invocation, VersionedAdmissionRequest request, Catalog catalog) {
         this.invocation = invocation;
         this.request = request;
         this.catalog = catalog;
@@ -34,8 +34,9 @@ final class Mutator {
     void apply(Mutation mutation) throws MutationException {
         switch (mutation) {
             case Mutation.Apply apply ->
-                merge(MutationEvaluator.evaluateApplyConfiguration(apply, invocation, request));
-            case Mutation.Patch patch -> patch(MutationEvaluator.evaluateJsonPatch(patch, invocation, request));
+                applyConfiguration(MutationEvaluator.evaluateApplyConfiguration(apply, invocation, request));
+            case Mutation.Patch patch ->
+                applyJsonPatch(MutationEvaluator.evaluateJsonPatch(patch, invocation, request));
         }
     }
 
@@ -43,8 +44,8 @@ final class Mutator {
         return Objects.requireNonNull(request.object(invocation.matchedVersion()));
     }
 
-    private void merge(ObjectNode configuration) throws MutationException {
-        replace(ApplyConfigurationMerger.merge(
+    private void applyConfiguration(ObjectNode configuration) throws MutationException {
+        replaceObject(ApplyConfigurationMerger.merge(
                 type(), invocation.matchedVersion().kind(), object(), configuration));
     }
 
@@ -59,9 +60,9 @@ final class Mutator {
         return servedVersion.codec().type();
     }
 
-    private void patch(ArrayNode operations) throws MutationException {
+    private void applyJsonPatch(ArrayNode operations) throws MutationException {
         switch (JsonPatch.of(operations).tryOn(object())) {
-            case JsonPatch.Result.Patched(ObjectNode patched) -> replaceStrictly(patched);
+            case JsonPatch.Result.Patched(ObjectNode patched) -> replaceObjectStrictly(patched);
             case JsonPatch.Result.TestFailed failed -> {
                 // a failed test operation means that the patch does not apply to this object
             }
@@ -69,7 +70,7 @@ final class Mutator {
         }
     }
 
-    private void replace(ObjectNode changed) throws MutationException {
+    private void replaceObject(ObjectNode changed) throws MutationException {
         Decoded decoded;
         try {
             decoded = request.decode(invocation.matchedVersion(), changed);
@@ -77,11 +78,11 @@ final class Mutator {
             throw new MutationException(ConversionErrors.forApplyConfiguration(
                     invocation.matchedVersion().kind(), changed, e));
         }
-        request.replace(invocation.matchedVersion(), decoded.object());
+        request.replaceObject(invocation.matchedVersion(), decoded.object());
     }
 
     /** An invalid result is not an evaluation error, so the failure policy cannot ignore it. */
-    private void replaceStrictly(ObjectNode changed) {
+    private void replaceObjectStrictly(ObjectNode changed) {
         Decoded decoded;
         try {
             decoded = request.decode(invocation.matchedVersion(), changed);
@@ -92,9 +93,9 @@ final class Mutator {
         if (!decoded.strictError().isEmpty()
                 && !request.resolveVersion(invocation.matchedVersion())
                         .definition()
-                        .custom()) {
+                        .isCustomResource()) {
             throw ApiException.internal(decoded.strictError());
         }
-        request.replace(invocation.matchedVersion(), decoded.object());
+        request.replaceObject(invocation.matchedVersion(), decoded.object());
     }
 }

@@ -41,7 +41,7 @@ final class PolicyIndex<P extends Policy> {
     List<BoundPolicy<P>> boundPolicies(GroupResource resource) {
         IndexSnapshot<P> cached = snapshot;
         return (cached != null && cached.isCurrent(policies.cache(), bindings.cache()) ? cached : refresh())
-                .boundPolicies.of(resource);
+                .boundPolicies.candidatesFor(resource);
     }
 
     private synchronized IndexSnapshot<P> refresh() {

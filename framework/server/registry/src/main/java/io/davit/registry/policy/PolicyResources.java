@@ -15,7 +15,7 @@ final class PolicyResources {
     private PolicyResources() {}
 
     /** The index of the policies of one kind. */
-    static <P extends Policy> PolicyIndex<P> index(
+    static <P extends Policy> PolicyIndex<P> createIndex(
             Catalog catalog, String policies, String bindings, Function<ObjectNode, P> reader) {
         return new PolicyIndex<>(
                 servedVersion(catalog, policies).stored(),

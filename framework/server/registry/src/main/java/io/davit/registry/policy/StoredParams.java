@@ -34,7 +34,7 @@ final class StoredParams implements ParamSource {
     }
 
     @Override
-    public ParamLister of(ParamKind paramKind) throws MisconfiguredPolicyException {
+    public ParamLister listerFor(ParamKind paramKind) throws MisconfiguredPolicyException {
         GroupVersionKind kind = paramKind.kind();
         ServedVersion servedVersion = catalog.find(kind);
         if (servedVersion == null) {

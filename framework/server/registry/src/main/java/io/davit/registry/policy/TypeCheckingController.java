@@ -103,7 +103,7 @@ public final class TypeCheckingController implements AutoCloseable {
             boolean same = before != null && before.revision == state.revision();
             Instant since = before != null && same ? before.since : now;
             boolean rested = !now.isBefore(since.plus(DEBOUNCE_DELAY));
-            if (!isChecked(state) && !(rested && check(state))) {
+            if (!isChecked(state) && !(rested && checkPolicy(state))) {
                 left.put(state.name(), new PendingCheck(state.revision(), since));
             }
         }
@@ -125,9 +125,9 @@ public final class TypeCheckingController implements AutoCloseable {
     }
 
     /** Checks one policy, isolating its failures from the others. Returns false if it must be retried. */
-    private boolean check(CachedObject state) {
+    private boolean checkPolicy(CachedObject state) {
         try {
-            write(state.name(), withTypeChecking(state.tree()));
+            applyStatus(state.name(), withTypeChecking(state.tree()));
             return true;
         } catch (ApiException e) {
             // another write won: either a newer generation, which triggers its own sync, or the same result
@@ -153,9 +153,9 @@ public final class TypeCheckingController implements AutoCloseable {
 
     private ObjectNode withTypeChecking(ObjectNode policy) {
         JsonNode spec = policy.path("spec");
-        List<PolicyTypeCheck.TypedKind> objects = KindsToCheck.of(spec.path("matchConstraints"), catalog).stream()
+        List<PolicyTypeCheck.TypedKind> objects = KindsToCheck.resolve(spec.path("matchConstraints"), catalog).stream()
                 .map(each -> new PolicyTypeCheck.TypedKind(
-                        each.kind(), KindsToCheck.type(each, each.kind().kind())))
+                        each.kind(), KindsToCheck.celType(each, each.kind().kind())))
                 .toList();
         ParamKind paramKind = ParamKind.of(spec.path("paramKind"));
         ServedVersion params = paramKind == null ? null : catalog.find(paramKind.kind());
@@ -179,10 +179,10 @@ public final class TypeCheckingController implements AutoCloseable {
     }
 
     private static Type paramType(ResourceDefinition definition) {
-        return KindsToCheck.type(definition, definition.kind().kind() + "Params");
+        return KindsToCheck.celType(definition, definition.kind().kind() + "Params");
     }
 
-    private void write(String name, ObjectNode applied) {
+    private void applyStatus(String name, ObjectNode applied) {
         writer.apply(
                 new ResourceTarget(policies, "", name, "status"),
                 new AppliedBody(applied, List.of()),

@@ -28,7 +28,7 @@ public final class ValidatingPolicies implements AdmissionPlugin {
         this.catalog = catalog;
         this.authorizer = authorizer;
         this.params = new StoredParams(catalog);
-        this.policies = PolicyResources.index(
+        this.policies = PolicyResources.createIndex(
                 catalog, "validatingadmissionpolicies", "validatingadmissionpolicybindings", ValidatingPolicy::of);
     }
 
@@ -48,7 +48,7 @@ public final class ValidatingPolicies implements AdmissionPlugin {
             return;
         }
         ValidationResults results =
-                ValidationResults.of(bound, new AdmittedRequest(attributes, catalog, authorizer), params);
+                ValidationResults.of(bound, new VersionedAdmissionRequest(attributes, catalog, authorizer), params);
         results.warnings().forEach(each -> attributes.warn().accept(each.message()));
         results.annotations().forEach(each -> attributes.annotate().accept(each.key(), each.value()));
         if (!results.rejections().isEmpty()) {

@@ -39,11 +39,11 @@ public final class EscalationPrevention implements AdmissionPlugin {
             new Rule(List.of("*"), List.of(), List.of(), List.of(), List.of("*")));
 
     private final Authorizer authorizer;
-    private final StoredRbacAuthorizer roles;
+    private final StoredRbacAuthorizer rbacAuthorizer;
 
-    public EscalationPrevention(Authorizer authorizer, StoredRbacAuthorizer roles) {
+    public EscalationPrevention(Authorizer authorizer, StoredRbacAuthorizer rbacAuthorizer) {
         this.authorizer = authorizer;
-        this.roles = roles;
+        this.rbacAuthorizer = rbacAuthorizer;
     }
 
     @Override
@@ -82,7 +82,7 @@ public final class EscalationPrevention implements AdmissionPlugin {
         }
         checkRules(attributes, role, Rule.all(role.path("rules")));
         boolean aggregates = hasAggregationRule(role) || hasAggregationRule(attributes.old());
-        if (aggregates && !rejection(attributes, FULL_AUTHORITY).isEmpty()) {
+        if (aggregates && !escalationMessage(attributes, FULL_AUTHORITY).isEmpty()) {
             throw forbidden(attributes, role, "must have cluster-admin privileges to use the aggregationRule");
         }
     }
@@ -96,7 +96,7 @@ public final class EscalationPrevention implements AdmissionPlugin {
         if (isAuthorized(attributes, "bind", role.namespace().isEmpty() ? "clusterroles" : "roles", role.name())) {
             return;
         }
-        List<Rule> rules = roles.currentAuthorizer().rules(role);
+        List<Rule> rules = rbacAuthorizer.currentAuthorizer().rules(role);
         if (rules == null) {
             throw ApiException.notFound(attributes.target().groupResource(), role.name());
         }
@@ -104,13 +104,13 @@ public final class EscalationPrevention implements AdmissionPlugin {
     }
 
     private void checkRules(Attributes attributes, ObjectNode object, List<Rule> rules) {
-        String rejection = rejection(attributes, rules);
+        String rejection = escalationMessage(attributes, rules);
         if (!rejection.isEmpty()) {
             throw forbidden(attributes, object, rejection);
         }
     }
 
-    private String rejection(Attributes attributes, List<Rule> rules) {
+    private String escalationMessage(Attributes attributes, List<Rule> rules) {
         Caller caller = attributes.caller();
         return authorizer.rights(caller, attributes.target().namespace()).refusalToGrant(caller, rules);
     }

@@ -38,7 +38,7 @@ public final class Deadline {
      *
      * @throws ApiException {@code Timeout}
      */
-    public void check() {
+    public void throwIfExpired() {
         if (endNanos != 0 && System.nanoTime() - endNanos >= 0) {
             throw timeoutError();
         }

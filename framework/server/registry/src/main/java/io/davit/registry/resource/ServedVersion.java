@@ -31,11 +31,11 @@ public record ServedVersion(
 
     /** Returns the current instance of this version, for long-running requests during which the CRD may change. */
     public ServedVersion current() {
-        return stored.current(this);
+        return stored.currentVersion(this);
     }
 
     public byte[] render(CachedObject object) {
-        return codec.view().bytes(object);
+        return codec.view().renderCached(object);
     }
 
     /** Renders several objects in order, converting them in one batch if necessary. */
@@ -50,8 +50,8 @@ public record ServedVersion(
 
     /** Returns an object's selectable fields, by field label. */
     public Map<String, String> selectableFields(CachedObject object) {
-        return codec.view().rendersStored()
-                ? object.read(fields)
+        return codec.view().servesStoredBytes()
+                ? object.readMemoized(fields)
                 : fields.apply(Json.parseObject(current().render(object)));
     }
 

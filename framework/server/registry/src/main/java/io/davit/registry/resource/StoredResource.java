@@ -67,11 +67,11 @@ public final class StoredResource implements AutoCloseable {
     }
 
     /** Registers the current instance of a served version, replacing the previous one. */
-    public void registerVersion(ServedVersion now) {
-        servedVersions.put(now.definition().resource(), now);
+    public void registerVersion(ServedVersion version) {
+        servedVersions.put(version.definition().resource(), version);
     }
 
-    ServedVersion current(ServedVersion before) {
+    ServedVersion currentVersion(ServedVersion before) {
         return servedVersions.getOrDefault(before.definition().resource(), before);
     }
 

@@ -32,7 +32,7 @@ final class TimedStore extends ForwardingStore {
             done = true;
             return response;
         } finally {
-            Metrics.STORE_DURATION.withLabels(labels).add(System.nanoTime() - startTime);
+            Metrics.STORE_DURATION.withLabels(labels).observe(System.nanoTime() - startTime);
             Metrics.STORE_REQUESTS.withLabels(labels).increment();
             if (!done) {
                 Metrics.STORE_ERRORS.withLabels(labels).increment();

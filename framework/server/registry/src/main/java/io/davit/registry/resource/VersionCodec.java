@@ -37,22 +37,22 @@ public interface VersionCodec extends TreeCodec {
 
     @Override
     default ObjectNode inApiOrder(ObjectNode served) {
-        return sorted(served);
+        return withSortedKeys(served);
     }
 
-    private static ObjectNode sorted(ObjectNode object) {
+    private static ObjectNode withSortedKeys(ObjectNode object) {
         ObjectNode result = Json.object();
-        object.propertyNames().stream().sorted().forEach(name -> result.set(name, sorted(object.path(name))));
+        object.propertyNames().stream().sorted().forEach(name -> result.set(name, withSortedKeys(object.path(name))));
         return result;
     }
 
-    private static JsonNode sorted(JsonNode node) {
+    private static JsonNode withSortedKeys(JsonNode node) {
         if (node instanceof ObjectNode object) {
-            return sorted(object);
+            return withSortedKeys(object);
         }
         if (node instanceof ArrayNode array) {
             ArrayNode result = Json.array();
-            array.forEach(each -> result.add(sorted(each)));
+            array.forEach(each -> result.add(withSortedKeys(each)));
             return result;
         }
         return node;
@@ -97,7 +97,7 @@ public interface VersionCodec extends TreeCodec {
     Type type();
 
     /** Returns the field paths of the scale subresource, or null if there is none. */
-    default @Nullable ScalePaths scale() {
+    default @Nullable ScalePaths scalePaths() {
         return null;
     }
 }

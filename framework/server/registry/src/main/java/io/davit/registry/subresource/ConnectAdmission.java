@@ -23,9 +23,9 @@ public final class ConnectAdmission {
      * @param target the object and subresource to connect to
      * @param options the connection options
      */
-    public void admit(ResourceTarget target, ObjectNode options, WriteOptions as) {
+    public void admit(ResourceTarget target, ObjectNode options, WriteOptions writeOptions) {
         ObjectNode object = Json.object();
-        Attributes attributes = as.attributes(Operation.CONNECT, target, object, null);
+        Attributes attributes = writeOptions.attributes(Operation.CONNECT, target, object, null);
         object.put("kind", attributes.kind().kind())
                 .put("apiVersion", attributes.kind().apiVersion());
         object.setAll(options);

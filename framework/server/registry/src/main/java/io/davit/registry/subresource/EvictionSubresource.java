@@ -186,7 +186,7 @@ public final class EvictionSubresource {
         status.put("disruptionsAllowed", allowed - 1);
         ObjectNode disrupted =
                 status.get("disruptedPods") instanceof ObjectNode there ? there : status.putObject("disruptedPods");
-        disrupted.put(pod, now());
+        disrupted.put(pod, currentTimestamp());
         if (allowed == 1) {
             ArrayNode conditions = status.putArray("conditions");
             conditions
@@ -194,7 +194,7 @@ public final class EvictionSubresource {
                     .put("type", "DisruptionAllowed")
                     .put("status", "False")
                     .put("observedGeneration", before.path("observedGeneration").asLong(0))
-                    .put("lastTransitionTime", now())
+                    .put("lastTransitionTime", currentTimestamp())
                     .put("reason", "InsufficientPods")
                     .put("message", "");
         }
@@ -208,7 +208,7 @@ public final class EvictionSubresource {
         ObjectNode condition = Json.object()
                 .put("type", "DisruptionTarget")
                 .put("status", "True")
-                .put("lastTransitionTime", now())
+                .put("lastTransitionTime", currentTimestamp())
                 .put("reason", "EvictionByEvictionAPI")
                 .put("message", "Eviction API: evicting");
         conditions.add(condition);
@@ -223,7 +223,7 @@ public final class EvictionSubresource {
                     true,
                     "can not be set for pod eviction, try after removing the option");
         }
-        DeleteRequest.validatePropagation(policy(options), options.hasNonNull("orphanDependents"), errors);
+        DeleteRequest.validatePropagation(propagationPolicy(options), options.hasNonNull("orphanDependents"), errors);
         for (JsonNode mode : options.path("dryRun")) {
             if (!mode.asString("").equals("All")) {
                 errors.notSupported(FieldPath.of("dryRun"), mode.asString(""), List.of("All"));
@@ -234,7 +234,7 @@ public final class EvictionSubresource {
         }
     }
 
-    private static @Nullable String policy(JsonNode options) {
+    private static @Nullable String propagationPolicy(JsonNode options) {
         return options.hasNonNull("propagationPolicy")
                 ? options.path("propagationPolicy").asString("")
                 : null;
@@ -242,7 +242,7 @@ public final class EvictionSubresource {
 
     private static DeleteRequest toDeleteRequest(JsonNode requested) {
         JsonNode grace = requested.path("gracePeriodSeconds");
-        String policy = requested.path("orphanDependents").asBoolean(false) ? "Orphan" : policy(requested);
+        String policy = requested.path("orphanDependents").asBoolean(false) ? "Orphan" : propagationPolicy(requested);
         JsonNode preconditions = requested.path("preconditions");
         return new DeleteRequest(
                 grace.isNumber() ? grace.longValue() : null,
@@ -259,7 +259,7 @@ public final class EvictionSubresource {
         return new ApiException(Reason.TOO_MANY_REQUESTS, PDB_VIOLATION_MESSAGE, details);
     }
 
-    private String now() {
+    private String currentTimestamp() {
         return clock.instant().truncatedTo(ChronoUnit.SECONDS).toString();
     }
 

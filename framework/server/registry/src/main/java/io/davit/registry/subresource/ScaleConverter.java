@@ -19,7 +19,7 @@ final class ScaleConverter {
     /**
      * @param strict whether a missing replica count is an error, as when reading a custom resource's scale
      */
-    static ObjectNode of(ObjectNode object, ScalePaths paths, boolean strict) {
+    static ObjectNode toScale(ObjectNode object, ScalePaths paths, boolean strict) {
         ObjectNode scale = Json.object().put("kind", "Scale").put("apiVersion", "autoscaling/v1");
         ObjectNode metadata = scale.putObject("metadata");
         for (String field : List.of("name", "namespace", "uid", "resourceVersion", "creationTimestamp")) {

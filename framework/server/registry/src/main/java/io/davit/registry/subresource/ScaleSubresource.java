@@ -51,7 +51,7 @@ public final class ScaleSubresource {
     public static final GroupVersionKind KIND = new GroupVersionKind("autoscaling", "v1", "Scale");
 
     private static final Versions VERSION =
-            new SingleVersion(KIND.apiVersion(), Type.builtIn(BuiltInSchemas.of(KIND)), new FieldSet());
+            new SingleVersion(KIND.apiVersion(), Type.builtIn(BuiltInSchemas.schemaFor(KIND)), new FieldSet());
     private static final ObjectNode EMPTY = codec().decode(Json.object()).object();
 
     private static final TreeCodec TREE_CODEC = new TreeCodec() {
@@ -80,10 +80,10 @@ public final class ScaleSubresource {
     }
 
     /** Returns an object's serialized Scale. */
-    public byte[] of(ResourceTarget target, CachedObject cached) {
+    public byte[] renderScale(ResourceTarget target, CachedObject cached) {
         ObjectNode object = Json.parseObject(target.servedVersion().render(cached));
-        return Json.bytes(ScaleConverter.of(
-                object, paths(target), target.servedVersion().definition().custom()));
+        return Json.bytes(ScaleConverter.toScale(
+                object, paths(target), target.servedVersion().definition().isCustomResource()));
     }
 
     /** A PUT of a Scale. */
@@ -116,7 +116,7 @@ public final class ScaleSubresource {
      * @param force whether to take ownership of the replicas field on conflict
      */
     public WriteResult apply(ResourceTarget target, AppliedBody body, boolean force, WriteOptions options) {
-        String now = writer.now();
+        String now = writer.currentTimestamp();
         Manager applier = Manager.applier(options.fieldManager(), KIND.apiVersion(), target.subresource());
         return write(
                 target,
@@ -125,7 +125,7 @@ public final class ScaleSubresource {
                     ObjectNode merged =
                             ManagedFields.apply(scale, body.object(), EMPTY.deepCopy(), VERSION, applier, force, now);
                     body.reportStrictErrors(options);
-                    if (target.servedVersion().definition().custom() && hasChanged(scale, merged)) {
+                    if (target.servedVersion().definition().isCustomResource() && hasChanged(scale, merged)) {
                         throw ApiException.badRequest(
                                 "the scale of a custom resource does not support server-side apply:"
                                         + " update or patch it, or apply the resource itself");
@@ -146,8 +146,8 @@ public final class ScaleSubresource {
         return !Values.same(before, after);
     }
 
-    private static Decoded toDecoded(io.davit.kinds.codec.Decoded read) {
-        return new Decoded(read.object(), read.warnings(), read.strictError());
+    private static Decoded toDecoded(io.davit.kinds.codec.Decoded decoded) {
+        return new Decoded(decoded.object(), decoded.warnings(), decoded.strictError());
     }
 
     private WriteResult write(ResourceTarget target, UnaryOperator<ObjectNode> change, WriteOptions options) {
@@ -160,14 +160,14 @@ public final class ScaleSubresource {
                 scaleView(target, paths),
                 options.withoutFieldManager());
         ObjectNode object = Json.parseObject(writeResult.json());
-        return new WriteResult(Json.bytes(ScaleConverter.of(object, paths, false)), false);
+        return new WriteResult(Json.bytes(ScaleConverter.toScale(object, paths, false)), false);
     }
 
     private static SubresourceView scaleView(ResourceTarget target, ScalePaths paths) {
         return new SubresourceView() {
             @Override
-            public ObjectNode of(ObjectNode served) {
-                return ScaleConverter.of(served, paths, false);
+            public ObjectNode extractFrom(ObjectNode served) {
+                return ScaleConverter.toScale(served, paths, false);
             }
 
             @Override
@@ -185,11 +185,11 @@ public final class ScaleSubresource {
             UnaryOperator<ObjectNode> change,
             WriteOptions options) {
         ScaleOwnership owners = ownership(target, object);
-        ObjectNode before = ScaleConverter.of(object, paths, false);
+        ObjectNode before = ScaleConverter.toScale(object, paths, false);
         Meta.of(before).node().set("managedFields", owners.ofScale());
         ObjectNode scale = change.apply(before.deepCopy());
         BodyNamespace.requireMatch(target, scale);
-        if (!target.servedVersion().definition().custom()) {
+        if (!target.servedVersion().definition().isCustomResource()) {
             FieldErrors errors = new FieldErrors();
             ObjectMetaValidation.validateScale(Meta.of(scale), errors);
             if (!errors.isEmpty()) {
@@ -198,7 +198,7 @@ public final class ScaleSubresource {
         }
         if (!options.fieldManager().isEmpty()) {
             Manager updater = Manager.updater(options.fieldManager(), KIND.apiVersion(), target.subresource());
-            ManagedFields.update(before, scale, VERSION, updater, writer.now());
+            ManagedFields.update(before, scale, VERSION, updater, writer.currentTimestamp());
         }
         if (ScaleConverter.changesUid(scale, object)) {
             throw ApiException.conflict(
@@ -229,7 +229,7 @@ public final class ScaleSubresource {
     private static int checkedReplicas(ResourceTarget target, ObjectNode scale) {
         int replicas = ScaleConverter.replicas(scale);
         // a custom resource is validated against its whole schema when it is written
-        if (replicas < 0 && !target.servedVersion().definition().custom()) {
+        if (replicas < 0 && !target.servedVersion().definition().isCustomResource()) {
             FieldErrors errors = new FieldErrors();
             errors.invalid(FieldPath.of("spec", "replicas"), replicas, "must be greater than or equal to 0");
             throw ApiException.invalid(KIND.group(), KIND.kind(), target.name(), errors.causes());
@@ -242,7 +242,7 @@ public final class ScaleSubresource {
         Map<String, FieldSet> replicas = new HashMap<>();
         for (ServedVersion servedVersion : catalog.all()) {
             if (servedVersion.groupResource().equals(target.groupResource())) {
-                ScalePaths paths = servedVersion.codec().scale();
+                ScalePaths paths = servedVersion.codec().scalePaths();
                 replicas.put(
                         servedVersion.definition().kind().apiVersion(),
                         paths == null ? new FieldSet() : FieldSet.ofFields(String.join(".", paths.specReplicas())));
@@ -252,7 +252,7 @@ public final class ScaleSubresource {
     }
 
     private static ScalePaths paths(ResourceTarget target) {
-        ScalePaths paths = target.servedVersion().codec().scale();
+        ScalePaths paths = target.servedVersion().codec().scalePaths();
         if (paths == null) {
             throw ApiException.notFound(target.groupResource(), target.name());
         }

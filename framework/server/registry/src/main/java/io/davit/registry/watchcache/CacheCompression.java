@@ -26,22 +26,22 @@ final class CacheCompression {
     private @Nullable CompressionDictionary dictionary;
 
     /** Accounts for a new object and returns the form in which to cache it. */
-    synchronized CachedObject add(CachedObject object) {
+    synchronized CachedObject trackAndCompress(CachedObject object) {
         totalBytes += object.size();
         if (totalBytes <= THRESHOLD || !object.isReadable()) {
             return object;
         }
         if (sampledBytes < TRAINING_BYTES) {
-            sample(object.json());
+            addSample(object.json());
         }
         return dictionary == null ? object : object.compressedBy(dictionary);
     }
 
-    synchronized void remove(CachedObject object) {
+    synchronized void untrack(CachedObject object) {
         totalBytes -= object.size();
     }
 
-    private void sample(byte[] json) {
+    private void addSample(byte[] json) {
         byte[] sample = Arrays.copyOf(json, Math.min(json.length, MAX_SAMPLE_BYTES));
         samples.add(sample);
         sampledBytes += sample.length;

@@ -18,7 +18,7 @@ public final class CacheEvent {
     private final String key;
     private final @Nullable CachedObject object;
     private final @Nullable CachedObject previous;
-    private final long nanos;
+    private final long createdAtNanos;
     private final long sequence;
     private volatile @Nullable CacheEvent next;
     private volatile @Nullable Frame frame;
@@ -28,13 +28,13 @@ public final class CacheEvent {
             String key,
             @Nullable CachedObject object,
             @Nullable CachedObject previous,
-            long nanos,
+            long createdAtNanos,
             long sequence) {
         this.revision = revision;
         this.key = key;
         this.object = object;
         this.previous = previous;
-        this.nanos = nanos;
+        this.createdAtNanos = createdAtNanos;
         this.sequence = sequence;
     }
 
@@ -73,8 +73,8 @@ public final class CacheEvent {
         return sequence;
     }
 
-    long nanos() {
-        return nanos;
+    long createdAtNanos() {
+        return createdAtNanos;
     }
 
     /** Returns the approximate memory that the event's state and frame retain. */

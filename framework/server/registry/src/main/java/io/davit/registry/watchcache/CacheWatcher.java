@@ -15,7 +15,7 @@ public final class CacheWatcher implements AutoCloseable {
     private final long startRevision;
     private volatile CacheEvent position;
     private volatile boolean terminated;
-    private volatile boolean behind;
+    private volatile boolean fellBehind;
 
     /**
      * @param startRevision the revision that the reader already has, which may come from another server and be ahead of this
@@ -59,7 +59,7 @@ public final class CacheWatcher implements AutoCloseable {
 
     /** Returns whether the watch terminated because it fell behind, in which case its unread events are lost. */
     public boolean fellBehind() {
-        return behind;
+        return fellBehind;
     }
 
     /** Returns whether {@link #next()} would return a change. */
@@ -91,7 +91,7 @@ public final class CacheWatcher implements AutoCloseable {
         if (terminated) {
             return false;
         }
-        behind = true;
+        fellBehind = true;
         terminate();
         return true;
     }

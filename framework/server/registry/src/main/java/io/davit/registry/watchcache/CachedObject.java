@@ -94,9 +94,9 @@ public final class CachedObject {
     }
 
     /** Returns a compressed copy, or this instance if compression saves less than a tenth. */
-    CachedObject compressedBy(CompressionDictionary by) {
-        byte[] compressed = by.compress(json());
-        return compressed.length > size - size / 10 ? this : new CachedObject(this, compressed, by);
+    CachedObject compressedBy(CompressionDictionary newDictionary) {
+        byte[] compressed = newDictionary.compress(json());
+        return compressed.length > size - size / 10 ? this : new CachedObject(this, compressed, newDictionary);
     }
 
     public String key() {
@@ -167,7 +167,7 @@ public final class CachedObject {
 
     /** Applies a function to the tree. The result is cached until a different function is passed. */
     @SuppressWarnings("unchecked") // the cached value was produced by this reader
-    public <T> T read(Function<ObjectNode, T> reader) {
+    public <T> T readMemoized(Function<ObjectNode, T> reader) {
         Reading cached = reading;
         if (cached == null || cached.reader != reader) {
             cached = new Reading(reader, reader.apply(tree()));
@@ -201,7 +201,7 @@ public final class CachedObject {
      * Returns whether a view is known to serve the stored bytes unchanged. Only the most recent such view is recorded.
      */
     public boolean isShownAsStored(ObjectView view) {
-        return view.rendersStored() || shownAsStored == view;
+        return view.servesStoredBytes() || shownAsStored == view;
     }
 
     public void setShownAsStored(ObjectView view) {

@@ -22,8 +22,8 @@ final class ChangeLog {
 
     private final ChangeLogBudget budget;
     private final Runnable onEviction;
-    private volatile CacheEvent oldest;
-    private long bytes;
+    private volatile CacheEvent oldestEvent;
+    private long sizeBytes;
     private volatile long evictedUpTo;
     private int eventCount;
 
@@ -32,19 +32,19 @@ final class ChangeLog {
      * @param onEviction called after evicting changes that watches may not have read
      */
     ChangeLog(CacheEvent start, ChangeLogBudget budget, Runnable onEviction) {
-        this.oldest = start;
+        this.oldestEvent = start;
         this.budget = budget;
         this.onEviction = onEviction;
         budget.register(this);
     }
 
     /** Returns the event before the oldest readable change. */
-    CacheEvent oldest() {
-        return oldest;
+    CacheEvent oldestEvent() {
+        return oldestEvent;
     }
 
-    synchronized long bytes() {
-        return bytes;
+    synchronized long sizeBytes() {
+        return sizeBytes;
     }
 
     /** Returns whether a change after this event was evicted. */
@@ -57,21 +57,22 @@ final class ChangeLog {
      *
      * @param slowest the position of the slowest watch
      */
-    void add(CacheEvent event, long slowest) {
+    void append(CacheEvent event, long slowest) {
         long dropped = 0;
         synchronized (this) {
             eventCount++;
-            bytes += event.weight();
-            while (eventCount > 0 && shouldEvict(event.nanos()) && oldest.sequence() < slowest) {
+            sizeBytes += event.weight();
+            while (eventCount > 0 && shouldEvict(event.createdAtNanos()) && oldestEvent.sequence() < slowest) {
                 dropped += evictOldest();
             }
         }
-        budget.add(event.weight() - dropped);
+        budget.charge(event.weight() - dropped);
     }
 
     private boolean shouldEvict(long now) {
-        return bytes > MAX_BYTES
-                || (eventCount > MIN_EVENTS && (eventCount > MAX_EVENTS || now - oldest.nanos() > RETENTION_NANOS));
+        return sizeBytes > MAX_BYTES
+                || (eventCount > MIN_EVENTS
+                        && (eventCount > MAX_EVENTS || now - oldestEvent.createdAtNanos() > RETENTION_NANOS));
     }
 
     /** Evicts about the given number of bytes of the oldest changes. Returns false if there was nothing to evict. */
@@ -81,7 +82,7 @@ final class ChangeLog {
             while (dropped < max && eventCount > 0) {
                 dropped += evictOldest();
             }
-            evictedUpTo = oldest.sequence();
+            evictedUpTo = oldestEvent.sequence();
         }
         budget.release(dropped);
         onEviction.run();
@@ -90,14 +91,14 @@ final class ChangeLog {
 
     /** Evicts the oldest change, which becomes the new head. */
     private long evictOldest() {
-        CacheEvent next = oldest.next();
+        CacheEvent next = oldestEvent.next();
         if (next == null) {
             eventCount = 0;
             return 0;
         }
-        oldest = next;
+        oldestEvent = next;
         eventCount--;
-        bytes -= next.weight();
+        sizeBytes -= next.weight();
         return next.weight();
     }
 

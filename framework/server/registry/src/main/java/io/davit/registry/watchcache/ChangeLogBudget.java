@@ -15,12 +15,12 @@ final class ChangeLogBudget {
     static final ChangeLogBudget GLOBAL =
             new ChangeLogBudget(Math.max(16L << 20, Runtime.getRuntime().maxMemory() / 8));
 
-    private final long limit;
-    private final AtomicLong used = new AtomicLong();
+    private final long limitBytes;
+    private final AtomicLong usedBytes = new AtomicLong();
     private final Set<ChangeLog> logs = ConcurrentHashMap.newKeySet();
 
-    ChangeLogBudget(long limit) {
-        this.limit = limit;
+    ChangeLogBudget(long limitBytes) {
+        this.limitBytes = limitBytes;
     }
 
     void register(ChangeLog log) {
@@ -29,27 +29,27 @@ final class ChangeLogBudget {
 
     void unregister(ChangeLog log) {
         if (logs.remove(log)) {
-            used.addAndGet(-log.bytes());
+            usedBytes.addAndGet(-log.sizeBytes());
         }
     }
 
     /** Must be called without holding any log's lock. */
-    void add(long bytes) {
-        if (used.addAndGet(bytes) > limit) {
+    void charge(long bytes) {
+        if (usedBytes.addAndGet(bytes) > limitBytes) {
             evict();
         }
     }
 
     void release(long bytes) {
-        used.addAndGet(-bytes);
+        usedBytes.addAndGet(-bytes);
     }
 
     /** Evicts more than necessary, so that the next changes do not each trigger an eviction. */
     private synchronized void evict() {
-        long goal = limit - limit / 8;
-        for (long excess = used.get() - goal; excess > 0; excess = used.get() - goal) {
+        long goal = limitBytes - limitBytes / 8;
+        for (long excess = usedBytes.get() - goal; excess > 0; excess = usedBytes.get() - goal) {
             ChangeLog largest = logs.stream()
-                    .max(Comparator.comparingLong(ChangeLog::bytes))
+                    .max(Comparator.comparingLong(ChangeLog::sizeBytes))
                     .orElse(null);
             if (largest == null || !largest.evict(excess)) {
                 return;

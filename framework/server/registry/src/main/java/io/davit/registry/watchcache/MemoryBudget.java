@@ -5,23 +5,23 @@ import java.util.concurrent.atomic.AtomicLong;
 /** A shared memory budget in bytes. */
 final class MemoryBudget {
 
-    private final long limit;
-    private final AtomicLong used = new AtomicLong();
+    private final long limitBytes;
+    private final AtomicLong usedBytes = new AtomicLong();
 
-    MemoryBudget(long limit) {
-        this.limit = limit;
+    MemoryBudget(long limitBytes) {
+        this.limitBytes = limitBytes;
     }
 
     /** Reserves bytes and returns whether they were available. Reserved bytes must be released. */
     boolean tryReserve(long bytes) {
-        if (used.addAndGet(bytes) <= limit) {
+        if (usedBytes.addAndGet(bytes) <= limitBytes) {
             return true;
         }
-        used.addAndGet(-bytes);
+        usedBytes.addAndGet(-bytes);
         return false;
     }
 
     void release(long bytes) {
-        used.addAndGet(-bytes);
+        usedBytes.addAndGet(-bytes);
     }
 }

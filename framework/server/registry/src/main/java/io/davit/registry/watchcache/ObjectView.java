@@ -13,7 +13,7 @@ public interface ObjectView {
         }
 
         @Override
-        public boolean rendersStored() {
+        public boolean servesStoredBytes() {
             return true;
         }
     };
@@ -21,12 +21,12 @@ public interface ObjectView {
     byte[] render(CachedObject object);
 
     /** Returns whether this view always serves the stored bytes. */
-    default boolean rendersStored() {
+    default boolean servesStoredBytes() {
         return false;
     }
 
     /** Renders an object. The result is cached for the most recently used view. */
-    default byte[] bytes(CachedObject object) {
+    default byte[] renderCached(CachedObject object) {
         return object.isShownAsStored(this) ? object.json() : object.renderedBy(this);
     }
 
@@ -36,7 +36,7 @@ public interface ObjectView {
         for (int i = 0; i < objects.size(); i++) {
             CachedObject object = objects.get(i);
             if (!object.isShownAsStored(this)) {
-                byte[] json = bytes(object);
+                byte[] json = renderCached(object);
                 if (!object.isShownAsStored(this)) {
                     all.replace(i, json);
                 }

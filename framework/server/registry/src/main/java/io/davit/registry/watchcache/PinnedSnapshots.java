@@ -19,13 +19,13 @@ final class PinnedSnapshots {
     private static final long MAX_BYTES =
             Math.max(8L << 20, Runtime.getRuntime().maxMemory() / 16);
 
-    private final Map<Long, Pinned> snapshots = new LinkedHashMap<>();
+    private final Map<Long, PinnedSnapshot> snapshots = new LinkedHashMap<>();
 
     private long replacedBytes;
 
     synchronized void pin(long revision, SortedObjects objects) {
         evictOld();
-        snapshots.putIfAbsent(revision, new Pinned(objects, System.nanoTime(), replacedBytes));
+        snapshots.putIfAbsent(revision, new PinnedSnapshot(objects, System.nanoTime(), replacedBytes));
         if (snapshots.size() > MAX_SNAPSHOTS) {
             snapshots.remove(snapshots.keySet().iterator().next());
         }
@@ -43,17 +43,17 @@ final class PinnedSnapshots {
         long now = System.nanoTime();
         snapshots
                 .values()
-                .removeIf(pinned ->
-                        now - pinned.nanos > RETENTION_NANOS || replacedBytes - pinned.replacedBytes > MAX_BYTES);
+                .removeIf(pinned -> now - pinned.pinnedAtNanos > RETENTION_NANOS
+                        || replacedBytes - pinned.replacedBytes > MAX_BYTES);
     }
 
     synchronized @Nullable SortedObjects atRevision(long revision) {
-        Pinned pinned = snapshots.get(revision);
+        PinnedSnapshot pinned = snapshots.get(revision);
         return pinned == null ? null : pinned.objects;
     }
 
     /**
      * @param replacedBytes the cumulative size of replaced objects when the snapshot was pinned
      */
-    private record Pinned(SortedObjects objects, long nanos, long replacedBytes) {}
+    private record PinnedSnapshot(SortedObjects objects, long pinnedAtNanos, long replacedBytes) {}
 }

@@ -17,15 +17,15 @@ public final class RenderCache {
     /** The memory overhead of an entry. */
     private static final int OVERHEAD_BYTES = 128;
 
-    private final long capacity;
+    private final long capacityBytes;
     private final Map<Key, byte[]> entries = new LinkedHashMap<>(64, 0.75f, true);
-    private long bytes;
+    private long usedBytes;
 
     /**
-     * @param capacity the maximum size in bytes
+     * @param capacityBytes the maximum size in bytes
      */
-    RenderCache(long capacity) {
-        this.capacity = capacity;
+    RenderCache(long capacityBytes) {
+        this.capacityBytes = capacityBytes;
     }
 
     /** Creates a cache that is limited to a small fraction of the heap. */
@@ -39,17 +39,17 @@ public final class RenderCache {
 
     public synchronized void put(CachedObject object, ObjectView view, byte[] rendered) {
         byte[] before = entries.put(new Key(object, view), rendered);
-        bytes += cost(object, rendered) - (before == null ? 0 : cost(object, before));
+        usedBytes += entrySize(object, rendered) - (before == null ? 0 : entrySize(object, before));
         Iterator<Map.Entry<Key, byte[]>> oldest = entries.entrySet().iterator();
-        while (bytes > capacity && oldest.hasNext()) {
+        while (usedBytes > capacityBytes && oldest.hasNext()) {
             Map.Entry<Key, byte[]> entry = oldest.next();
-            bytes -= cost(entry.getKey().object, entry.getValue());
+            usedBytes -= entrySize(entry.getKey().object, entry.getValue());
             oldest.remove();
         }
     }
 
     /** Includes the stored bytes, because the entry may hold the last reference to a replaced object. */
-    private static long cost(CachedObject object, byte[] rendered) {
+    private static long entrySize(CachedObject object, byte[] rendered) {
         return OVERHEAD_BYTES + object.size() + rendered.length;
     }
 

@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
 public final class ServedObjects extends AbstractList<byte[]> implements RandomAccess {
 
     private final List<CachedObject> objects;
-    private final byte[] @Nullable [] rendered;
+    private final byte[] @Nullable [] renderedJson;
 
     /**
      * Serves all objects as stored, unless {@link #replace} is called.
@@ -23,29 +23,29 @@ public final class ServedObjects extends AbstractList<byte[]> implements RandomA
     public ServedObjects(List<CachedObject> objects) {
         objects.forEach(CachedObject::requireReadable);
         this.objects = objects;
-        this.rendered = new byte[objects.size()][];
+        this.renderedJson = new byte[objects.size()][];
     }
 
     /** Replaces the bytes that are served for an object. */
     public void replace(int index, byte[] json) {
-        rendered[index] = json;
+        renderedJson[index] = json;
     }
 
     /** Returns the length of {@link #get}'s result without decompressing it. */
     public int length(int index) {
-        byte[] json = rendered[index];
+        byte[] json = renderedJson[index];
         return json == null ? objects.get(index).size() : json.length;
     }
 
     /** Returns the offset of {@code "metadata":} in {@link #get}'s result without decompressing it. */
     public int metadataOffset(int index) {
-        byte[] json = rendered[index];
+        byte[] json = renderedJson[index];
         return json == null ? objects.get(index).metadataOffset() : StoredJson.metadataOffset(json);
     }
 
     @Override
     public byte[] get(int index) {
-        byte[] json = rendered[index];
+        byte[] json = renderedJson[index];
         return json == null ? objects.get(index).json() : json;
     }
 

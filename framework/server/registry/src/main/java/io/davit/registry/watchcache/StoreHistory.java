@@ -44,15 +44,15 @@ final class StoreHistory {
     }
 
     /** Objects as they were at a revision. */
-    Snapshot list(String under, @Nullable String after, int limit, long at, Predicate<CachedObject> desired) {
+    Snapshot list(String keyPrefix, @Nullable String after, int limit, long at, Predicate<CachedObject> filter) {
         List<CachedObject> taken = new ArrayList<>();
         String from = after;
         while (true) {
-            Page page = store.list(under, from, limit > 0 ? limit : 0, at);
+            Page page = store.list(keyPrefix, from, limit > 0 ? limit : 0, at);
             for (Entry entry : page.entries()) {
                 CachedObject object = CachedObject.of(entry);
                 from = entry.key();
-                if (desired.test(object)) {
+                if (filter.test(object)) {
                     taken.add(object);
                     if (limit > 0 && taken.size() == limit) {
                         boolean more =
@@ -67,7 +67,7 @@ final class StoreHistory {
         }
     }
 
-    static ApiException tooOld(long requested, long oldest) {
+    static ApiException tooOldError(long requested, long oldest) {
         return ApiException.expired("too old resource version: " + requested + " (" + oldest + ")");
     }
 
@@ -78,7 +78,7 @@ final class StoreHistory {
         try (Subscription replay = store.watch(prefix, after, new WatchListener() {
             @Override
             public void changed(Change change) {
-                if (change.revision() <= upTo && !full.get() && !to.add(event(change))) {
+                if (change.revision() <= upTo && !full.get() && !to.add(toEvent(change))) {
                     full.set(true);
                 }
                 if (change.revision() >= upTo || full.get()) {
@@ -97,7 +97,7 @@ final class StoreHistory {
                 throw new StoreException("timed out reading the store's history: try again");
             }
         } catch (CompactedException e) {
-            throw tooOld(after, e.compacted() + 1);
+            throw tooOldError(after, e.compacted() + 1);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new StoreException("interrupted", e);
@@ -116,10 +116,10 @@ final class StoreHistory {
                 Level.WARNING,
                 "rejected a watch: not enough memory to replay the changes since its resourceVersion; the client can relist resource={0}",
                 resource);
-        return tooOld(after, oldest);
+        return tooOldError(after, oldest);
     }
 
-    private static CacheEvent event(Change change) {
+    private static CacheEvent toEvent(Change change) {
         Entry entry = change.entry();
         Entry previous = change.previous();
         return new CacheEvent(

@@ -68,7 +68,7 @@ public final class StoredJson {
     }
 
     /** The value of {@code metadata}, without parsing. */
-    public static byte[] metadata(byte[] json) {
+    public static byte[] extractMetadata(byte[] json) {
         int start = metadataOffset(json) + METADATA.length - 1;
         return Arrays.copyOfRange(json, start, endOfValue(json, start));
     }

@@ -25,7 +25,7 @@ import org.jspecify.annotations.Nullable;
  * The watch cache: all objects under one key prefix, and a log of their recent changes.
  *
  * <p>It is fed by a single watch on the store, so it sees revisions in order and without gaps. With an in-process
- * engine, a write is in the cache before it is acknowledged; otherwise {@link #await} waits for a revision. Reads are
+ * engine, a write is in the cache before it is acknowledged; otherwise {@link #awaitRevision} waits for a revision. Reads are
  * lock-free and use an immutable {@link State}.
  */
 public final class WatchCache implements AutoCloseable {
@@ -64,7 +64,7 @@ public final class WatchCache implements AutoCloseable {
         this.store = store;
         this.prefix = prefix;
         this.history = new StoreHistory(store, prefix);
-        Scan<CachedObject> all = store.scan(prefix, entry -> compression.add(CachedObject.of(entry)));
+        Scan<CachedObject> all = store.scan(prefix, entry -> compression.trackAndCompress(CachedObject.of(entry)));
         CacheEvent start = new CacheEvent(all.revision(), "", null, null, System.nanoTime(), 0);
         log = new ChangeLog(start, memory, this::terminateSlowWatchers);
         state = new State(SortedObjects.of(all.items()), start, all.revision());
@@ -81,18 +81,18 @@ public final class WatchCache implements AutoCloseable {
     }
 
     public @Nullable CachedObject get(String key) {
-        return current().objects().get(key);
+        return currentState().objects().get(key);
     }
 
-    /** Counts the objects whose keys start with {@code under}, without scanning them. */
-    public int size(String under) {
-        SortedObjects objects = current().objects();
-        return objects.countBefore(prefixEnd(under)) - objects.countBefore(under);
+    /** Counts the objects whose keys start with {@code keyPrefix}, without scanning them. */
+    public int size(String keyPrefix) {
+        SortedObjects objects = currentState().objects();
+        return objects.countBefore(prefixEnd(keyPrefix)) - objects.countBefore(keyPrefix);
     }
 
-    /** Returns the latest state of all objects whose keys start with {@code under}, in key order, with its revision. */
-    public Snapshot list(String under) {
-        return list(under, null, 0, object -> true);
+    /** Returns the latest state of all objects whose keys start with {@code keyPrefix}, in key order, with its revision. */
+    public Snapshot list(String keyPrefix) {
+        return list(keyPrefix, null, 0, object -> true);
     }
 
     /**
@@ -100,11 +100,11 @@ public final class WatchCache implements AutoCloseable {
      *
      * @param after the exclusive start key; null to start at the beginning
      * @param limit the maximum number of objects; 0 for no limit
-     * @param desired the filter
+     * @param filter the filter
      */
-    public Snapshot list(String under, @Nullable String after, int limit, Predicate<CachedObject> desired) {
-        State now = current();
-        Snapshot page = page(now.objects(), under, after, limit, now.revision(), desired);
+    public Snapshot list(String keyPrefix, @Nullable String after, int limit, Predicate<CachedObject> filter) {
+        State now = currentState();
+        Snapshot page = page(now.objects(), keyPrefix, after, limit, now.revision(), filter);
         if (page.hasMore()) {
             pinned.pin(now.revision(), now.objects());
         }
@@ -115,38 +115,39 @@ public final class WatchCache implements AutoCloseable {
      * Returns a page at a revision. It is served from memory if nothing has changed since or a paginated list has
      * pinned that revision, and otherwise from the store's history.
      */
-    public Snapshot listAt(String under, @Nullable String after, int limit, long at, Predicate<CachedObject> desired) {
-        State now = current();
+    public Snapshot listAt(
+            String keyPrefix, @Nullable String after, int limit, long at, Predicate<CachedObject> filter) {
+        State now = currentState();
         SortedObjects then =
                 now.newest().revision() <= at && at <= now.revision() ? now.objects() : pinned.atRevision(at);
         return then == null
-                ? history.list(under, after, limit, at, desired)
-                : page(then, under, after, limit, at, desired);
+                ? history.list(keyPrefix, after, limit, at, filter)
+                : page(then, keyPrefix, after, limit, at, filter);
     }
 
     private static Snapshot page(
             SortedObjects objects,
-            String under,
+            String keyPrefix,
             @Nullable String after,
             int limit,
             long revision,
-            Predicate<CachedObject> desired) {
+            Predicate<CachedObject> filter) {
         List<CachedObject> page = new ArrayList<>(limit > 0 ? Math.min(limit, 1024) : 16);
         String[] next = new String[1];
-        objects.visitFrom(after == null ? under : after + '\0', object -> {
-            if (!object.key().startsWith(under)) {
+        objects.visitFrom(after == null ? keyPrefix : after + '\0', object -> {
+            if (!object.key().startsWith(keyPrefix)) {
                 return false;
             }
             if (limit > 0 && page.size() == limit) {
                 next[0] = object.key();
                 return false;
             }
-            if (desired.test(object)) {
+            if (filter.test(object)) {
                 page.add(object);
             }
             return true;
         });
-        long remaining = next[0] == null ? 0 : objects.countBefore(prefixEnd(under)) - objects.countBefore(next[0]);
+        long remaining = next[0] == null ? 0 : objects.countBefore(prefixEnd(keyPrefix)) - objects.countBefore(next[0]);
         return new Snapshot(page, revision, next[0] != null, remaining);
     }
 
@@ -158,7 +159,7 @@ public final class WatchCache implements AutoCloseable {
      * @throws io.davit.storage.FutureRevisionException if the revision is in the future
      */
     public @Nullable CachedObject getAt(String key, long at) {
-        State now = current();
+        State now = currentState();
         CachedObject newest = now.objects().get(key);
         if (newest != null && newest.revision() <= at && at <= now.revision() && at > store.compactedRevision()) {
             return newest;
@@ -168,18 +169,18 @@ public final class WatchCache implements AutoCloseable {
 
     /** Returns the latest store revision that this cache is known to reflect. */
     public long revision() {
-        return current().revision();
+        return currentState().revision();
     }
 
     /** Returns a counter that increases with every change, for invalidating derived data. */
     public long changeCount() {
-        return current().newest().sequence();
+        return currentState().newest().sequence();
     }
 
     /** Waits until the cache reaches a revision. Returns false on timeout. */
-    public boolean await(long desired, Duration timeout) {
+    public boolean awaitRevision(long minRevision, Duration timeout) {
         long deadline = System.nanoTime() + timeout.toNanos();
-        while (revision() < desired) {
+        while (revision() < minRevision) {
             if (System.nanoTime() >= deadline) {
                 return false;
             }
@@ -206,7 +207,7 @@ public final class WatchCache implements AutoCloseable {
 
     private void requireHistorySince(long after) {
         if (after < restarted) {
-            throw StoreHistory.tooOld(after, restarted);
+            throw StoreHistory.tooOldError(after, restarted);
         }
     }
 
@@ -216,7 +217,7 @@ public final class WatchCache implements AutoCloseable {
     private CacheWatcher watcherAt(long from, Runnable onEvent) {
         Replay older = new Replay(REPLAY_BUDGET);
         try {
-            CacheEvent at = log.oldest();
+            CacheEvent at = log.oldestEvent();
             if (from < at.revision()) {
                 history.replay(from, at.revision(), older);
             }
@@ -231,11 +232,11 @@ public final class WatchCache implements AutoCloseable {
     }
 
     /** Atomically lists the matching objects and starts a watcher at that state. */
-    public ListAndWatch listAndWatch(String under, Predicate<CachedObject> desired, Runnable onEvent) {
+    public ListAndWatch listAndWatch(String keyPrefix, Predicate<CachedObject> filter, Runnable onEvent) {
         long before = restarted;
-        State now = current();
+        State now = currentState();
         ListAndWatch start = new ListAndWatch(
-                page(now.objects(), under, null, 0, now.revision(), desired),
+                page(now.objects(), keyPrefix, null, 0, now.revision(), filter),
                 register(new CacheWatcher(this, new Replay(REPLAY_BUDGET), now.newest(), now.revision(), onEvent)));
         if (before != restarted) {
             start.watcher().terminate();
@@ -257,7 +258,7 @@ public final class WatchCache implements AutoCloseable {
      */
     public void restartWatches(long revision) {
         // later lists must return a resourceVersion from which a watch can start
-        await(revision, MAX_RESTART_BACKOFF);
+        awaitRevision(revision, MAX_RESTART_BACKOFF);
         restarted = revision;
         endWatches();
     }
@@ -309,11 +310,11 @@ public final class WatchCache implements AutoCloseable {
     }
 
     /** Returns the smallest string that is greater than all strings with the prefix. */
-    private static String prefixEnd(String under) {
-        return under.substring(0, under.length() - 1) + (char) (under.charAt(under.length() - 1) + 1);
+    private static String prefixEnd(String keyPrefix) {
+        return keyPrefix.substring(0, keyPrefix.length() - 1) + (char) (keyPrefix.charAt(keyPrefix.length() - 1) + 1);
     }
 
-    private State current() {
+    private State currentState() {
         StoreException failed = failure;
         if (failed != null) {
             throw failed;
@@ -339,7 +340,7 @@ public final class WatchCache implements AutoCloseable {
                 }
             }
             reportTerminated(terminated);
-            log.add(event, slowest);
+            log.append(event, slowest);
         }
 
         @Override
@@ -364,9 +365,9 @@ public final class WatchCache implements AutoCloseable {
             CachedObject before = now.objects().get(change.key());
             if (before != null) {
                 pinned.recordReplaced(before.size());
-                compression.remove(before);
+                compression.untrack(before);
             }
-            CachedObject object = entry == null ? null : compression.add(CachedObject.of(entry));
+            CachedObject object = entry == null ? null : compression.trackAndCompress(CachedObject.of(entry));
             CacheEvent event = new CacheEvent(
                     change.revision(),
                     change.key(),
@@ -390,10 +391,10 @@ public final class WatchCache implements AutoCloseable {
     private record State(SortedObjects objects, CacheEvent newest, long revision) {}
 
     /**
-     * A page of objects at a revision. {@code hasMore} is whether further keys follow, and {@code remaining} is their
+     * A page of objects at a revision. {@code hasMore} is whether further keys follow, and {@code remainingCount} is their
      * count, ignoring selectors.
      */
-    public record Snapshot(List<CachedObject> objects, long revision, boolean hasMore, long remaining) {}
+    public record Snapshot(List<CachedObject> objects, long revision, boolean hasMore, long remainingCount) {}
 
     /** A state and the watcher that follows it. */
     public record ListAndWatch(Snapshot state, CacheWatcher watcher) {}

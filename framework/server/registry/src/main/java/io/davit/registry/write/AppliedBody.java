@@ -29,7 +29,7 @@ public record AppliedBody(ObjectNode object, List<String> problems) {
             return new AppliedBody(Json.object(), List.of());
         }
         if (root instanceof ObjectNode object) {
-            return new AppliedBody(object, body.duplicates());
+            return new AppliedBody(object, body.duplicateKeyErrors());
         }
         String type = root.isNumber()
                 ? "number"

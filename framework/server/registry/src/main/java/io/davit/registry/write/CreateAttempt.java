@@ -77,7 +77,7 @@ final class CreateAttempt extends WriteSteps {
 
     @Override
     Outcome compareAndSet() {
-        context.limits().checkNew(bytes, options);
+        context.limits().checkCreate(bytes, options);
         String key = target.withName(name()).key();
         if (options.dryRun()) {
             CachedObject existing = servedVersion.stored().cache().get(key);

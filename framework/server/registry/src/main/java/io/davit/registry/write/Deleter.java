@@ -46,7 +46,7 @@ public final class Deleter {
     }
 
     public DeleteResult delete(ResourceTarget target, DeleteRequest deletion, WriteOptions options) {
-        warn(target, deletion, options);
+        warnAboutDefaultPropagation(target, deletion, options);
         return delete(target, target.name(), deletion, options);
     }
 
@@ -72,7 +72,7 @@ public final class Deleter {
     /** Deletes an object. {@code name} is the name in the request, which is empty for a deletecollection. */
     private DeleteResult delete(ResourceTarget target, String name, DeleteRequest deletion, WriteOptions options) {
         CachedObject current = target.servedVersion().stored().cache().get(target.key());
-        warn(target, deletion, options);
+        warnAboutDefaultPropagation(target, deletion, options);
         for (int race = 0; race < MAX_CONFLICT_RETRIES; race++) {
             if (current == null) {
                 throw ApiException.notFound(target.groupResource(), target.name());
@@ -82,8 +82,8 @@ public final class Deleter {
             Attributes attributes = options.attributes(Operation.DELETE, target, name, null, old);
             admission.admit(attributes);
             admission.validate(attributes);
-            options.deadline().check();
-            DeletionPlan plan = DeletionPlan.of(old, rules(target), deletion, clock.instant());
+            options.deadline().throwIfExpired();
+            DeletionPlan plan = DeletionPlan.of(old, deletionRules(target), deletion, clock.instant());
             switch (run(target, current, old, plan, options)) {
                 case Done done -> {
                     return done.response();
@@ -97,12 +97,12 @@ public final class Deleter {
                 "the object is being modified too frequently to delete it; try again");
     }
 
-    private static DeletionRules rules(ResourceTarget target) {
+    private static DeletionRules deletionRules(ResourceTarget target) {
         return DeletionRules.of(target.servedVersion().strategy());
     }
 
     private static void checkPrecondition(ResourceTarget target, Precondition precondition, ObjectNode old) {
-        if (rules(target).hasCustomDeletionMarking()) {
+        if (deletionRules(target).hasCustomDeletionMarking()) {
             precondition.checkUid(old, target.groupResource(), target.name());
         } else {
             precondition.check(old, target.servedVersion().definition().kind(), target.name());
@@ -113,8 +113,9 @@ public final class Deleter {
      * Warns about the kind's default deletion behavior if the request does not specify one, even if there is nothing to
      * delete.
      */
-    private static void warn(ResourceTarget target, DeleteRequest deletion, WriteOptions options) {
-        String warning = rules(target).defaultDeletionWarning();
+    private static void warnAboutDefaultPropagation(
+            ResourceTarget target, DeleteRequest deletion, WriteOptions options) {
+        String warning = deletionRules(target).defaultDeletionWarning();
         if (deletion.propagation() == null && !warning.isEmpty()) {
             options.warn().accept(warning);
         }
@@ -123,7 +124,7 @@ public final class Deleter {
     /** Deletes each of the objects that still exists. */
     public void deleteAll(
             ResourceTarget collection, List<CachedObject> objects, DeleteRequest deletion, WriteOptions options) {
-        warn(collection, deletion, options);
+        warnAboutDefaultPropagation(collection, deletion, options);
         Concurrently.map(objects, CONCURRENCY, object -> deleteIfPresent(collection, object, deletion, options));
     }
 
@@ -165,12 +166,12 @@ public final class Deleter {
             ResourceTarget target, CachedObject current, ObjectNode marked, WriteOptions options) {
         ServedVersion servedVersion = target.servedVersion();
         if (options.dryRun()) {
-            byte[] json = WriteResponses.of(servedVersion, marked, Long.toString(current.revision()));
+            byte[] json = WriteResponses.renderExisting(servedVersion, marked, Long.toString(current.revision()));
             return new Done(toResult(target, marked, json));
         }
         byte[] bytes =
                 Json.bytes(StoredJson.inStorageOrder(servedVersion.codec().workingToStored(marked.deepCopy())));
-        return switch (authors.write(
+        return switch (authors.compareAndSet(
                 servedVersion.stored().store(), current.key(), current.revision(), bytes, options)) {
             case Outcome.Committed done ->
                 new Done(toResult(
@@ -183,7 +184,7 @@ public final class Deleter {
         boolean responses = target.servedVersion().definition().returnsDeletedObject();
         long revision = current.revision();
         if (!options.dryRun()) {
-            Outcome outcome = authors.write(
+            Outcome outcome = authors.compareAndSet(
                     target.servedVersion().stored().store(), current.key(), current.revision(), null, options);
             if (outcome instanceof Outcome.Stale stale) {
                 return new Conflict(stale);
@@ -193,7 +194,8 @@ public final class Deleter {
             }
             hooks.getOrDefault(target.groupResource(), WriteHook.NONE).afterDelete(old);
         }
-        byte[] json = responses ? WriteResponses.of(target.servedVersion(), old, Long.toString(revision)) : null;
+        byte[] json =
+                responses ? WriteResponses.renderExisting(target.servedVersion(), old, Long.toString(revision)) : null;
         return new Done(new DeleteResult(target.name(), Meta.of(old).uid(), json, true));
     }
 

@@ -18,9 +18,14 @@ record FieldManagement(Catalog catalog) {
      * Updates the managed fields of an object in its working form.
      *
      * @param old the existing object; null for a create
-     * @param now the current timestamp
+     * @param timestamp the current timestamp
      */
-    void record(ResourceTarget target, @Nullable ObjectNode old, ObjectNode object, WriteOptions options, String now) {
+    void updateManagedFields(
+            ResourceTarget target,
+            @Nullable ObjectNode old,
+            ObjectNode object,
+            WriteOptions options,
+            String timestamp) {
         if (options.fieldManager().isEmpty()) {
             return;
         }
@@ -35,7 +40,7 @@ record FieldManagement(Catalog catalog) {
         }
         Manager writer = Manager.updater(
                 options.fieldManager(), servedVersion.definition().kind().apiVersion(), target.subresource());
-        ManagedFields.update(before, after, new KindVersions(target, catalog), writer, now);
+        ManagedFields.update(before, after, new KindVersions(target, catalog), writer, timestamp);
         JsonNode managers = after.path("metadata").get("managedFields");
         if (managers == null) {
             Meta.of(object).node().remove("managedFields");
@@ -45,7 +50,8 @@ record FieldManagement(Catalog catalog) {
     }
 
     /** Returns the update for a server-side apply. */
-    ObjectUpdater apply(ResourceTarget target, AppliedBody body, boolean force, WriteOptions options, String now) {
-        return new Apply(target, body, force, options, new KindVersions(target, catalog), now);
+    ObjectUpdater applyUpdater(
+            ResourceTarget target, AppliedBody body, boolean force, WriteOptions options, String timestamp) {
+        return new ApplyUpdater(target, body, force, options, new KindVersions(target, catalog), timestamp);
     }
 }

@@ -21,7 +21,7 @@ record KindVersions(ResourceTarget target, Catalog catalog) implements Versions 
     @Override
     public @Nullable Type type(String apiVersion) {
         ServedVersion servedVersion = servedVersion(apiVersion);
-        if (servedVersion == null && target.servedVersion().definition().custom()) {
+        if (servedVersion == null && target.servedVersion().definition().isCustomResource()) {
             throw ApiException.badRequest("request to convert CR to an unserved version: " + apiVersion);
         }
         return servedVersion == null ? null : servedVersion.codec().type();
@@ -41,8 +41,8 @@ record KindVersions(ResourceTarget target, Catalog catalog) implements Versions 
     public FieldSet reset(String apiVersion) {
         boolean isRequestVersion =
                 apiVersion.equals(target.servedVersion().definition().kind().apiVersion());
-        return isRequestVersion || !target.servedVersion().definition().custom()
-                ? ResetFields.of(target)
+        return isRequestVersion || !target.servedVersion().definition().isCustomResource()
+                ? ResetFields.forTarget(target)
                 : new FieldSet();
     }
 

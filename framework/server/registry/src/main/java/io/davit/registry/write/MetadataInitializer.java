@@ -32,14 +32,14 @@ final class MetadataInitializer {
         Meta meta = Meta.of(object);
         ObjectNode node = meta.node();
         node.put("uid", UUID.randomUUID().toString());
-        node.put("creationTimestamp", now());
+        node.put("creationTimestamp", currentTimestamp());
         if (meta.name().isEmpty() && !meta.generateName().isEmpty()) {
             meta.name(GeneratedName.from(meta.generateName()));
         }
     }
 
     /** Returns the current timestamp, with second precision. */
-    String now() {
+    String currentTimestamp() {
         return clock.instant().truncatedTo(ChronoUnit.SECONDS).toString();
     }
 }

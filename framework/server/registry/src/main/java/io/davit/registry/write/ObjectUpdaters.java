@@ -41,12 +41,13 @@ public final class ObjectUpdaters {
     /** Returns the update for a PATCH. Errors are detected on each attempt, but warnings are sent only once. */
     public static ObjectUpdater patch(ResourceTarget target, Patch patch, WriteOptions options) {
         return new ObjectUpdater() {
-            private boolean reported;
+            private boolean strictErrorsReported;
 
             @Override
             public Decoded apply(ObjectNode existing) {
-                Decoded decoded = applyPatch(target.servedVersion().codec(), patch, existing, options, !reported);
-                reported = true;
+                Decoded decoded =
+                        applyPatch(target.servedVersion().codec(), patch, existing, options, !strictErrorsReported);
+                strictErrorsReported = true;
                 checkName(target, decoded.object());
                 return decoded;
             }

@@ -49,7 +49,10 @@ public sealed interface Patch {
     /** Parses a patch for the scale subresource, which supports strategic merge patches if its resource does. */
     static Patch parseForScale(String mediaType, byte[] document, ServedVersion servedVersion) {
         return parse(
-                mediaType, document, servedVersion, servedVersion.definition().custom() ? null : SCALE_SCHEMA);
+                mediaType,
+                document,
+                servedVersion,
+                servedVersion.definition().isCustomResource() ? null : SCALE_SCHEMA);
     }
 
     private static Patch parse(
@@ -77,7 +80,7 @@ public sealed interface Patch {
     }
 
     private static ApiException unsupported(ServedVersion servedVersion) {
-        return servedVersion.definition().custom()
+        return servedVersion.definition().isCustomResource()
                 ? new ApiException(
                         Reason.UNSUPPORTED_MEDIA_TYPE,
                         "the body of the request was in an unknown format - accepted media types include:"

@@ -43,7 +43,7 @@ final class ResetFields {
 
     private ResetFields() {}
 
-    static FieldSet of(ResourceTarget target) {
+    static FieldSet forTarget(ResourceTarget target) {
         GroupResource resource = target.groupResource();
         boolean requests = resource.equals(new GroupResource("certificates.k8s.io", "certificatesigningrequests"));
         return switch (target.subresource()) {
@@ -52,7 +52,7 @@ final class ResetFields {
                 if (other != null) {
                     yield other;
                 }
-                boolean all = target.servedVersion().definition().custom()
+                boolean all = target.servedVersion().definition().isCustomResource()
                         || METADATA_PRESERVING_GROUPS.contains(resource.group());
                 yield all ? SPEC_AND_METADATA : SPEC;
             }

@@ -35,15 +35,15 @@ public final class RevisionAuthors {
     }
 
     /** Calls {@link Store#compareAndSet} and records the author on success. */
-    Outcome write(Store to, String key, long expected, byte @Nullable [] value, WriteOptions options) {
+    Outcome compareAndSet(Store to, String key, long expected, byte @Nullable [] value, WriteOptions options) {
         Outcome outcome = to.compareAndSet(key, expected, value);
         if (outcome instanceof Outcome.Committed committed) {
-            add(committed.revision(), options.caller().name());
+            recordAuthor(committed.revision(), options.caller().name());
         }
         return outcome;
     }
 
-    synchronized void add(long revision, String user) {
+    synchronized void recordAuthor(long revision, String user) {
         Page page = pages.get(revision / PAGE_SIZE);
         if (page == null) {
             if (pages.size() == MAX_PAGES) {
@@ -57,7 +57,7 @@ public final class RevisionAuthors {
     }
 
     /** Returns the author of a revision; empty if another server, an earlier run or internal housekeeping wrote it. */
-    public synchronized Optional<Write> of(long revision) {
+    public synchronized Optional<Write> authorOf(long revision) {
         Page page = revision < 0 ? null : pages.get(revision / PAGE_SIZE);
         int at = (int) (revision % PAGE_SIZE);
         return page == null || page.users[at] == null

@@ -26,7 +26,7 @@ final class SizeLimits {
         etcdLimitEnforced = true;
     }
 
-    void checkNew(byte[] stored, WriteOptions options) {
+    void checkCreate(byte[] stored, WriteOptions options) {
         check(stored, MAX_BODY_BYTES, options);
     }
 

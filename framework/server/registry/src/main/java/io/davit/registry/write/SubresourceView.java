@@ -8,7 +8,7 @@ import tools.jackson.databind.node.ObjectNode;
 public interface SubresourceView {
 
     /** Extracts the subresource object. */
-    ObjectNode of(ObjectNode served);
+    ObjectNode extractFrom(ObjectNode served);
 
     /** Writes the subresource object back into its parent. */
     void mergeInto(ObjectNode served, ObjectNode part);

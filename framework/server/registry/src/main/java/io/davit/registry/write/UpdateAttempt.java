@@ -110,7 +110,7 @@ final class UpdateAttempt extends WriteSteps {
             return;
         }
         ObjectNode parent = codec.workingToServed(object.deepCopy());
-        if (!part.equals(subresourceView.of(parent))) {
+        if (!part.equals(subresourceView.extractFrom(parent))) {
             subresourceView.mergeInto(parent, part);
             ObjectNode working = codec.servedToWorking(parent);
             object.removeAll();
@@ -170,7 +170,7 @@ final class UpdateAttempt extends WriteSteps {
         }
         Outcome outcome = write(current.key(), current.revision(), finished ? null : bytes);
         if (finished && outcome instanceof Outcome.Committed) {
-            context.hook(target).afterDelete(object);
+            context.hookFor(target).afterDelete(object);
         }
         return outcome;
     }
@@ -203,7 +203,7 @@ final class UpdateAttempt extends WriteSteps {
     @Override
     void afterStore() {
         if (target.subresource().isEmpty()) {
-            context.hook(target).afterUpdate(object, old);
+            context.hookFor(target).afterUpdate(object, old);
         }
     }
 
@@ -219,8 +219,8 @@ final class UpdateAttempt extends WriteSteps {
                         extractSubresource(subresourceView, old));
     }
 
-    private ObjectNode extractSubresource(SubresourceView of, ObjectNode parent) {
-        return of.of(codec.workingToServed(parent.deepCopy()));
+    private ObjectNode extractSubresource(SubresourceView view, ObjectNode parent) {
+        return view.extractFrom(codec.workingToServed(parent.deepCopy()));
     }
 
     WriteResult toResult(long revision) {

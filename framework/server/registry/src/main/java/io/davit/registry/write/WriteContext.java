@@ -19,7 +19,7 @@ record WriteContext(
         RevisionAuthors authors) {
 
     /** Returns the write hook for a resource. */
-    WriteHook hook(ResourceTarget target) {
+    WriteHook hookFor(ResourceTarget target) {
         return hooks.getOrDefault(target.groupResource(), WriteHook.NONE);
     }
 }

@@ -80,8 +80,8 @@ public record WriteOptions(
     }
 
     /** Returns a copy with the given dry-run setting. */
-    public WriteOptions dryRun(boolean desired) {
-        return new WriteOptions(desired, fieldValidation, fieldManager, caller, rawOptions, warn, annotate, deadline);
+    public WriteOptions dryRun(boolean enabled) {
+        return new WriteOptions(enabled, fieldValidation, fieldManager, caller, rawOptions, warn, annotate, deadline);
     }
 
     /** Returns the admission attributes of the write. */

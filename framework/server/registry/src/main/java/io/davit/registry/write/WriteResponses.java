@@ -18,11 +18,11 @@ final class WriteResponses {
     /** Renders a stored object in the request's version, converting it only if that differs from the stored form. */
     static byte[] renderStored(ServedVersion servedVersion, ObjectNode working, byte[] stored, long revision) {
         ObjectView view = servedVersion.codec().view();
-        if (!view.rendersStored()) {
+        if (!view.servesStoredBytes()) {
             if (!servedVersion.codec().roundTrips(working)) {
                 ObjectNode response = servedVersion.codec().toResponse(working, stored);
                 if (!Arrays.equals(Json.bytes(response), stored)) {
-                    return bytes(response, Long.toString(revision));
+                    return serialize(response, Long.toString(revision));
                 }
             }
             markServedAsStored(servedVersion, Meta.of(working), revision);
@@ -43,15 +43,15 @@ final class WriteResponses {
     /** Renders an object that was not stored, as in a dry run. {@code stored} is what would have been written. */
     static byte[] renderUnstored(
             ServedVersion servedVersion, ObjectNode working, byte[] stored, String resourceVersion) {
-        return bytes(servedVersion.codec().toResponse(working, stored), resourceVersion);
+        return serialize(servedVersion.codec().toResponse(working, stored), resourceVersion);
     }
 
     /** Renders an existing object with the given resourceVersion. */
-    static byte[] of(ServedVersion servedVersion, ObjectNode working, String resourceVersion) {
-        return bytes(servedVersion.codec().workingToServed(working.deepCopy()), resourceVersion);
+    static byte[] renderExisting(ServedVersion servedVersion, ObjectNode working, String resourceVersion) {
+        return serialize(servedVersion.codec().workingToServed(working.deepCopy()), resourceVersion);
     }
 
-    private static byte[] bytes(ObjectNode response, String resourceVersion) {
+    private static byte[] serialize(ObjectNode response, String resourceVersion) {
         Meta.of(response).resourceVersion(resourceVersion);
         return Json.bytes(response);
     }

@@ -28,10 +28,10 @@ abstract sealed class WriteSteps permits CreateAttempt, UpdateAttempt {
             WriteSteps::runMutatingAdmission,
             WriteSteps::setDefaults,
             WriteSteps::fillSystemMetadata,
-            WriteSteps::reserve,
+            WriteSteps::reserveResources,
             WriteSteps::prepare,
             WriteSteps::validate,
-            WriteSteps::warn,
+            WriteSteps::addWarnings,
             WriteSteps::runValidatingAdmission,
             WriteSteps::store);
 
@@ -108,7 +108,8 @@ abstract sealed class WriteSteps permits CreateAttempt, UpdateAttempt {
 
     private void updateManagedFields() {
         context.fieldManagement()
-                .record(target, oldObject, object, options, context.metadata().now());
+                .updateManagedFields(
+                        target, oldObject, object, options, context.metadata().currentTimestamp());
     }
 
     /** Mutating admission. */
@@ -121,9 +122,9 @@ abstract sealed class WriteSteps permits CreateAttempt, UpdateAttempt {
     abstract void fillSystemMetadata();
 
     /** Reserves external resources, such as a Service's cluster IP. */
-    private void reserve() {
+    private void reserveResources() {
         if (target.subresource().isEmpty()) {
-            WriteHook hook = context.hook(target);
+            WriteHook hook = context.hookFor(target);
             undo = oldObject == null
                     ? hook.beforeCreate(object, options.dryRun())
                     : hook.beforeUpdate(object, oldObject, options.dryRun());
@@ -138,14 +139,14 @@ abstract sealed class WriteSteps permits CreateAttempt, UpdateAttempt {
         validate(errors);
         errors.warnings().forEach(options.warn());
         if (!errors.isEmpty()) {
-            throw invalid(errors);
+            throw invalidError(errors);
         }
     }
 
     /** Collects all validation errors of the object and its metadata. */
     abstract void validate(FieldErrors errors);
 
-    private void warn() {
+    private void addWarnings() {
         strategy.addWarnings(object, oldObject, options.warn());
     }
 
@@ -155,7 +156,7 @@ abstract sealed class WriteSteps permits CreateAttempt, UpdateAttempt {
     }
 
     private void store() {
-        options.deadline().check();
+        options.deadline().throwIfExpired();
         bytes = Json.bytes(StoredJson.inStorageOrder(codec.workingToStored(object.deepCopy())));
         try {
             outcome = compareAndSet();
@@ -168,7 +169,7 @@ abstract sealed class WriteSteps permits CreateAttempt, UpdateAttempt {
 
     /** Writes a key and records the author of the new revision. */
     final Outcome write(String key, long expected, byte @Nullable [] value) {
-        return context.authors().write(servedVersion.stored().store(), key, expected, value, options);
+        return context.authors().compareAndSet(servedVersion.stored().store(), key, expected, value, options);
     }
 
     /** Writes {@link #bytes}, unless this is a dry run or nothing has changed. */
@@ -183,7 +184,7 @@ abstract sealed class WriteSteps permits CreateAttempt, UpdateAttempt {
     /**
      * Uses the storage version's group, so errors for an Event name the core group regardless of the request's group.
      */
-    private ApiException invalid(FieldErrors errors) {
+    private ApiException invalidError(FieldErrors errors) {
         String version = object.path("apiVersion").asString("");
         int slash = version.indexOf('/');
         String group = slash < 0 ? "" : version.substring(0, slash);

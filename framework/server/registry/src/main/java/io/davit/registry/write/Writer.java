@@ -82,7 +82,7 @@ public final class Writer {
     }
 
     /** Decodes an object that is returned but never stored, such as a review, and records its field manager. */
-    public ObjectNode read(ResourceTarget target, Body body, WriteOptions options) {
+    public ObjectNode decodeBody(ResourceTarget target, Body body, WriteOptions options) {
         VersionCodec codec = target.servedVersion().codec();
         Decoded decoded = codec.decode(body);
         StrictDecoding.apply(target.servedVersion().definition().kind(), decoded, options);
@@ -92,7 +92,8 @@ public final class Writer {
         context.admission().admit(attributes);
         context.admission().validate(attributes);
         context.fieldManagement()
-                .record(target, null, object, options, context.metadata().now());
+                .updateManagedFields(
+                        target, null, object, options, context.metadata().currentTimestamp());
         return codec.workingToServed(object);
     }
 
@@ -113,21 +114,21 @@ public final class Writer {
      * As {@link #update(ResourceTarget, Change, Precondition, boolean, WriteOptions)}, through a subresource with a kind of its
      * own.
      *
-     * @param facet the subresource view that admission sees instead of the object
+     * @param view the subresource view that admission sees instead of the object
      */
     public WriteResult update(
             ResourceTarget target,
             ObjectUpdater change,
             Precondition precondition,
             boolean put,
-            @Nullable SubresourceView facet,
+            @Nullable SubresourceView view,
             WriteOptions options) {
-        return update(new UpdateRequest(target, change, precondition, put, facet, options));
+        return update(new UpdateRequest(target, change, precondition, put, view, options));
     }
 
     private WriteResult update(UpdateRequest request) {
         ResourceTarget target = request.target();
-        Strategy strategy = strategy(target);
+        Strategy strategy = strategyFor(target);
         CachedObject current = target.servedVersion().stored().cache().get(target.key());
         for (int race = 0; race < MAX_CONFLICT_RETRIES; race++) {
             if (current == null) {
@@ -166,7 +167,7 @@ public final class Writer {
      */
     public WriteResult apply(ResourceTarget target, AppliedBody body, boolean force, WriteOptions options) {
         ObjectUpdater change = context.fieldManagement()
-                .apply(target, body, force, options, context.metadata().now());
+                .applyUpdater(target, body, force, options, context.metadata().currentTimestamp());
         return update(target, change, Precondition.NONE, false, options.withoutFieldManager());
     }
 
@@ -182,11 +183,11 @@ public final class Writer {
     }
 
     /** Returns the current timestamp. */
-    public String now() {
-        return context.metadata().now();
+    public String currentTimestamp() {
+        return context.metadata().currentTimestamp();
     }
 
-    private Strategy strategy(ResourceTarget target) {
+    private Strategy strategyFor(ResourceTarget target) {
         Strategy main = target.servedVersion().strategy();
         if (target.subresource().isEmpty()) {
             return main;

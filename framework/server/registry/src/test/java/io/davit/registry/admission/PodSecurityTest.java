@@ -94,7 +94,7 @@ class PodSecurityTest {
     }
 
     @Test
-    void leavesControllersWithoutATemplateToValidation() {
+    void skipsAReplicationControllerWithoutATemplate() {
         createNamespace("a", "'pod-security.kubernetes.io/enforce':'restricted'");
         assertThatThrownBy(() -> create("v1", "replicationcontrollers", "a", "ReplicationController", "'replicas':1"))
                 .hasMessageContaining("spec.template: Required value");

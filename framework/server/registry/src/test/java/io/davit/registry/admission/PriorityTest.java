@@ -24,7 +24,7 @@ class PriorityTest {
     }
 
     @Test
-    void otherClassesCanBeDeleted() {
+    void userDefinedClassesCanBeDeleted() {
         localRegistry.create(
                 priorityClass(""),
                 "{'apiVersion':'scheduling.k8s.io/v1','kind':'PriorityClass','metadata':{'name':'high'},'value':5}");

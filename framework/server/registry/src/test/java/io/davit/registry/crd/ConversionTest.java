@@ -84,7 +84,10 @@ class ConversionTest {
         create(resource("v2"), route("v2", "a", "{\"host\":\"h\",\"port\":\"1\"}"));
         assertThat(read("v1", "a").path("spec").toString()).isEqualTo("{\"hostPort\":\"h:1\",\"size\":1}");
         assertThat(read("v2", "a").path("spec").toString()).isEqualTo("{\"size\":1,\"host\":\"h\",\"port\":\"1\"}");
-        assertThat(stored(served("v1"), key("a")).tree().path("apiVersion").asString())
+        assertThat(storedObject(servedVersion("v1"), key("a"))
+                        .tree()
+                        .path("apiVersion")
+                        .asString())
                 .isEqualTo("example.com/v1");
     }
 
@@ -94,7 +97,7 @@ class ConversionTest {
             create(resource("v1"), route("v1", "r" + i, "{\"hostPort\":\"h:" + i + "\"}"));
         }
         reviews.clear();
-        ServedVersion v2 = served("v2");
+        ServedVersion v2 = servedVersion("v2");
         var objects = v2.stored().cache().list(v2.stored().prefix()).objects();
         List<byte[]> first = v2.render(objects);
         assertThat(reviews).hasSize(1);
@@ -147,7 +150,7 @@ class ConversionTest {
         sideEffect = object -> {
             throw new WebhookCallException("gone");
         };
-        ServedVersion definitions = served(CRDS);
+        ServedVersion definitions = servedVersion(CRDS);
         registry.deleter()
                 .delete(
                         ResourceTarget.of(definitions, "", "routes.example.com"),
@@ -196,8 +199,8 @@ class ConversionTest {
     }
 
     private VersionConverter converter() {
-        ServedVersion definitions = served(CRDS);
-        return new Crd(stored(definitions, definitions.stored().key("", "routes.example.com")))
+        ServedVersion definitions = servedVersion(CRDS);
+        return new Crd(storedObject(definitions, definitions.stored().key("", "routes.example.com")))
                 .versionConverter(webhook);
     }
 
@@ -234,15 +237,15 @@ class ConversionTest {
         return new GroupVersionResource("example.com", version, "routes");
     }
 
-    private ServedVersion served(String version) {
-        return served(resource(version));
+    private ServedVersion servedVersion(String version) {
+        return servedVersion(resource(version));
     }
 
-    private ServedVersion served(GroupVersionResource resource) {
+    private ServedVersion servedVersion(GroupVersionResource resource) {
         return Objects.requireNonNull(registry.catalog().find(resource), "served");
     }
 
-    private static CachedObject stored(ServedVersion servedVersion, String key) {
+    private static CachedObject storedObject(ServedVersion servedVersion, String key) {
         return Objects.requireNonNull(servedVersion.stored().cache().get(key), key);
     }
 
@@ -251,8 +254,8 @@ class ConversionTest {
     }
 
     private ObjectNode read(String version, String name) {
-        ServedVersion servedVersion = served(version);
-        return Json.parseObject(servedVersion.render(stored(servedVersion, key(name))));
+        ServedVersion servedVersion = servedVersion(version);
+        return Json.parseObject(servedVersion.render(storedObject(servedVersion, key(name))));
     }
 
     private static ObjectNode route(String version, String name, String spec) {
@@ -264,7 +267,7 @@ class ConversionTest {
     }
 
     private JsonNode create(GroupVersionResource resource, ObjectNode object) {
-        ServedVersion servedVersion = served(resource);
+        ServedVersion servedVersion = servedVersion(resource);
         String namespace = servedVersion.definition().namespaced() ? "default" : "";
         return Json.parse(registry.writer()
                 .create(ResourceTarget.of(servedVersion, namespace, ""), Body.of(object), WriteOptions.system())

@@ -33,7 +33,7 @@ class PluginSettingsTest {
 
     private static final PluginSettings SETTINGS = new PluginSettings(
             new PodSecuritySettings(
-                    NamespacePolicy.of(Map.of(NamespacePolicy.PREFIX + "enforce", "baseline")),
+                    NamespacePolicy.of(Map.of(NamespacePolicy.LABEL_PREFIX + "enforce", "baseline")),
                     Set.of("ada"),
                     Set.of("kube-system"),
                     Set.of("sandbox")),

@@ -249,7 +249,7 @@ class ServiceAllocationTest {
     })
     void allocatesAddressesOfTheStaticBandLast(String cidr, String bands) {
         assertThat(AddressRange.parse(cidr).bands().stream()
-                        .map(band -> band.address(0) + "-" + band.address(band.size() - 1))
+                        .map(band -> band.addressAt(0) + "-" + band.addressAt(band.size() - 1))
                         .collect(Collectors.joining(" ")))
                 .isEqualTo(bands);
     }
@@ -269,8 +269,8 @@ class ServiceAllocationTest {
         AddressRange small = AddressRange.parse("10.1.2.0/30");
 
         assertThat(small.size()).isEqualTo(2);
-        assertThat(small.address(0)).isEqualTo("10.1.2.1");
-        assertThat(small.address(1)).isEqualTo("10.1.2.2");
+        assertThat(small.addressAt(0)).isEqualTo("10.1.2.1");
+        assertThat(small.addressAt(1)).isEqualTo("10.1.2.2");
         assertThat(small.contains("10.1.2.0")).isFalse();
         assertThat(small.contains("10.1.2.3")).isFalse();
         assertThat(small.contains("10.1.2.2")).isTrue();

@@ -269,7 +269,7 @@ class AdmissionPolicyScenariosTest {
     }
 
     @Test
-    void anUpdateWithoutAVersionIsUnconditional() {
+    void policiesSeeTheStoredResourceVersionOnUnconditionalUpdates() {
         createConfigMap("a", "{x: z}");
         createPolicy("ValidatingAdmissionPolicy", "version", CONFIG_MAPS + """
                 validations:

@@ -77,55 +77,63 @@ class MatchConstraintsTest {
                 "{\"apiVersion\":\"v1\",\"kind\":\"Namespace\",\"metadata\":{\"name\":\"blue\",\"labels\":{\"team\":\"blue\"}}}");
         MatchConstraints constraint = constraint("Exact", "{\"matchLabels\":{\"team\":\"blue\"}}", "{}", "[]");
         assertThat(constraint.match(autoscaler("v1", object("")))).isNull();
-        ServedVersion servedVersion = served("autoscaling", "v1", "horizontalpodautoscalers");
+        ServedVersion servedVersion = servedVersion("autoscaling", "v1", "horizontalpodautoscalers");
         assertThat(constraint.match(request(Operation.CREATE, servedVersion, "blue", object(""), null)))
                 .isNotNull();
     }
 
     private MatchConstraints constraint(String policy, String namespaces, String objects, String excluded) {
-        return MatchConstraints.of(tree(HPA_V1.formatted(policy, namespaces, objects, excluded)));
+        return MatchConstraints.of(parseTree(HPA_V1.formatted(policy, namespaces, objects, excluded)));
     }
 
-    private AdmittedRequest autoscaler(String version, ObjectNode object) {
+    private VersionedAdmissionRequest autoscaler(String version, ObjectNode object) {
         return request(
-                Operation.CREATE, served("autoscaling", version, "horizontalpodautoscalers"), "default", object, null);
+                Operation.CREATE,
+                servedVersion("autoscaling", version, "horizontalpodautoscalers"),
+                "default",
+                object,
+                null);
     }
 
-    private AdmittedRequest update(ObjectNode object, ObjectNode old) {
+    private VersionedAdmissionRequest update(ObjectNode object, ObjectNode old) {
         return request(
-                Operation.UPDATE, served("autoscaling", "v1", "horizontalpodautoscalers"), "default", object, old);
+                Operation.UPDATE,
+                servedVersion("autoscaling", "v1", "horizontalpodautoscalers"),
+                "default",
+                object,
+                old);
     }
 
-    private AdmittedRequest request(
+    private VersionedAdmissionRequest request(
             Operation operation,
             ServedVersion servedVersion,
             String namespace,
             @Nullable ObjectNode object,
             @Nullable ObjectNode old) {
         ResourceTarget target = ResourceTarget.of(servedVersion, namespace, "a");
-        return new AdmittedRequest(
+        return new VersionedAdmissionRequest(
                 WriteOptions.system().attributes(operation, target, object, old),
                 registry.catalog(),
                 registry.authorizer());
     }
 
     private static ObjectNode object(String labels) {
-        return tree("{\"metadata\":{\"name\":\"a\",\"labels\":{" + labels + "}}}");
+        return parseTree("{\"metadata\":{\"name\":\"a\",\"labels\":{" + labels + "}}}");
     }
 
     private void create(String resource, String namespace, String json) {
         registry.writer()
                 .create(
-                        ResourceTarget.of(served("", "v1", resource), namespace, ""),
-                        Body.of(tree(json)),
+                        ResourceTarget.of(servedVersion("", "v1", resource), namespace, ""),
+                        Body.of(parseTree(json)),
                         WriteOptions.system());
     }
 
-    private ServedVersion served(String group, String version, String resource) {
+    private ServedVersion servedVersion(String group, String version, String resource) {
         return Objects.requireNonNull(registry.catalog().find(new GroupVersionResource(group, version, resource)));
     }
 
-    private static ObjectNode tree(String json) {
+    private static ObjectNode parseTree(String json) {
         return Json.parseObject(json.getBytes(StandardCharsets.UTF_8));
     }
 }

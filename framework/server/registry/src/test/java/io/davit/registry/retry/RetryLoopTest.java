@@ -21,10 +21,10 @@ class RetryLoopTest {
     void runsWheneverTriggered() throws InterruptedException {
         try (RetryLoop loop = loop(() -> false)) {
             loop.trigger();
-            next();
+            awaitNextRun();
             assertThat(runTimes.poll(200, TimeUnit.MILLISECONDS)).isNull();
             loop.trigger();
-            next();
+            awaitNextRun();
         }
     }
 
@@ -33,9 +33,9 @@ class RetryLoopTest {
         try (RetryLoop loop = loop(() -> true)) {
             loop.trigger();
             List<Long> waits = new ArrayList<>();
-            long last = next();
+            long last = awaitNextRun();
             for (int i = 0; i < 5; i++) {
-                long now = next();
+                long now = awaitNextRun();
                 waits.add(TimeUnit.NANOSECONDS.toMillis(now - last));
                 last = now;
             }
@@ -58,9 +58,9 @@ class RetryLoopTest {
                 Duration.ofHours(1),
                 Duration.ofHours(1))) {
             loop.trigger();
-            next();
+            awaitNextRun();
             loop.trigger();
-            next();
+            awaitNextRun();
         }
     }
 
@@ -74,8 +74,8 @@ class RetryLoopTest {
             return false;
         })) {
             loop.trigger();
-            next();
-            next();
+            awaitNextRun();
+            awaitNextRun();
             assertThat(failed).isTrue();
         }
     }
@@ -95,7 +95,7 @@ class RetryLoopTest {
                 Duration.ofMillis(160));
     }
 
-    private long next() throws InterruptedException {
+    private long awaitNextRun() throws InterruptedException {
         Long at = runTimes.poll(10, TimeUnit.SECONDS);
         assertThat(at).as("a step").isNotNull();
         return at == null ? 0 : at;

@@ -25,7 +25,7 @@ class InvalidRequestsTest {
     private final ResourceTarget controller = localRegistry.target("v1/replicationcontrollers", "default", "a");
 
     @BeforeAll
-    void create() {
+    void createPodAndController() {
         localRegistry.create(pod.withName(""), "{'metadata':{'name':'a'},'spec':%s}".formatted(POD_SPEC));
         localRegistry.create(
                 controller.withName(""),

@@ -33,9 +33,9 @@ class CacheCompressionTest {
     void stopsCompressingWhenTheCacheShrinks() {
         List<CachedObject> retained = fill();
 
-        retained.subList(0, OBJECT_COUNT - 1).forEach(compression::remove);
+        retained.subList(0, OBJECT_COUNT - 1).forEach(compression::untrack);
 
-        assertThat(isCompressed(compression.add(object(0)))).isFalse();
+        assertThat(isCompressed(compression.trackAndCompress(object(0)))).isFalse();
         assertThat(retained.getLast().json()).isEqualTo(object(OBJECT_COUNT - 1).json());
     }
 
@@ -43,7 +43,7 @@ class CacheCompressionTest {
     void trainsOnAFewHugeObjects() {
         CachedObject last = object(0);
         for (int i = 0; i < 60; i++) {
-            last = compression.add(object(i, 1_000_000));
+            last = compression.trackAndCompress(object(i, 1_000_000));
         }
 
         assertThat(isCompressed(last)).isTrue();
@@ -52,7 +52,7 @@ class CacheCompressionTest {
 
     private List<CachedObject> fill() {
         List<CachedObject> retained = new ArrayList<>();
-        IntStream.range(0, OBJECT_COUNT).forEach(i -> retained.add(compression.add(object(i))));
+        IntStream.range(0, OBJECT_COUNT).forEach(i -> retained.add(compression.trackAndCompress(object(i))));
         return retained;
     }
 

@@ -72,7 +72,7 @@ class CacheWatcherTest {
     }
 
     @Test
-    void terminatesOnAViewChangeAndResumesOnlyAfterIt() {
+    void restartingWatchesTerminatesThemAndExpiresOlderRevisions() {
         try (MemoryStore store = MemoryStore.create();
                 WatchCache cache = WatchCache.open(store, "/registry/things/")) {
             long before = cache.revision();
@@ -155,10 +155,10 @@ class CacheWatcherTest {
     }
 
     @Test
-    void resumesAfterOneReplayWhileTheLogAdvances() {
+    void replaysStoreHistoryOnceDespiteConcurrentWrites() {
         AtomicInteger watches = new AtomicInteger();
         try (MemoryStore inner = MemoryStore.create();
-                WatchCache cache = WatchCache.open(writingAtEachWatch(inner, watches), "/registry/things/")) {
+                WatchCache cache = WatchCache.open(storeThatWritesOnWatch(inner, watches), "/registry/things/")) {
             long start = cache.revision();
             for (int i = 0; i < 400; i++) { // more than the log keeps
                 inner.compareAndSet("/registry/things/" + i, 0, largeObject());
@@ -175,7 +175,7 @@ class CacheWatcherTest {
         }
     }
 
-    private static Store writingAtEachWatch(Store inner, AtomicInteger watches) {
+    private static Store storeThatWritesOnWatch(Store inner, AtomicInteger watches) {
         return new ForwardingStore(inner) {
             @Override
             public Subscription watch(String prefix, long revision, WatchListener listener) {

@@ -10,7 +10,7 @@ class CachedObjectTest {
 
     /** Earlier releases stored texts as they came. */
     @Test
-    void servesStoredSurrogatesAsValidUnicode() {
+    void replacesUnpairedSurrogatesInStoredJson() {
         String stored =
                 "{\"apiVersion\":\"v1\",\"kind\":\"Note\",\"metadata\":{\"name\":\"n\"},\"text\":\"party \\uD83D!\"}";
         CachedObject object = CachedObject.of(new Entry("/n", stored.getBytes(StandardCharsets.UTF_8), 1, 1));

@@ -18,7 +18,9 @@ class StoredJsonTest {
     void findsTheEndOfMetadata(String metadata) {
         String object =
                 "{\"apiVersion\":\"v1\",\"kind\":\"Pod\",\"metadata\":" + metadata + ",\"spec\":{\"metadata\":{}}}";
-        assertThat(StoredJson.metadata(object.getBytes(UTF_8))).asString(UTF_8).isEqualTo(metadata);
+        assertThat(StoredJson.extractMetadata(object.getBytes(UTF_8)))
+                .asString(UTF_8)
+                .isEqualTo(metadata);
     }
 
     @ParameterizedTest

@@ -95,17 +95,17 @@ public final class CompactionSchedule implements AutoCloseable {
         }
         try {
             if (!started) {
-                revisionTimeline.read(store.remembered(), clock.instant(), store.revision());
+                revisionTimeline.restore(store.remembered(), clock.instant(), store.revision());
                 started = true;
             }
-            revisionTimeline.add(store.revision());
+            revisionTimeline.addSample(store.revision());
             Long old = revisionTimeline.pollOlderThan(retention);
             if (old != null) {
                 // The recorded revision was the latest at that time, so it was still current within the retention
                 // period.
                 store.compact(old - 1);
             }
-            store.remember(revisionTimeline.write(clock.instant()));
+            store.remember(revisionTimeline.serialize(clock.instant()));
         } catch (StoreException e) {
             LOG.log(Level.WARNING, "compaction failed and will be retried: " + e.getMessage(), e);
         }

@@ -36,7 +36,7 @@ final class RevisionTimeline {
         this.lastReading = clock.instant();
     }
 
-    void add(long revision) {
+    void addSample(long revision) {
         samples.addLast(new Sample(elapsed(), revision));
     }
 
@@ -55,7 +55,7 @@ final class RevisionTimeline {
     }
 
     /** Serializes the records with wall-clock times, for the next process. */
-    byte[] write(Instant now) {
+    byte[] serialize(Instant now) {
         ByteBuffer bytes = ByteBuffer.allocate(samples.size() * SAMPLE_BYTES);
         for (Sample sample : samples) {
             bytes.putLong(now.minus(elapsed().minus(sample.recordedAt())).toEpochMilli())
@@ -65,7 +65,7 @@ final class RevisionTimeline {
     }
 
     /** Loads the records that an earlier process wrote, up to revision {@code newest}. */
-    void read(byte[] written, Instant now, long newest) {
+    void restore(byte[] written, Instant now, long newest) {
         ByteBuffer bytes = ByteBuffer.wrap(written);
         while (bytes.remaining() >= SAMPLE_BYTES) {
             Duration age = Duration.between(Instant.ofEpochMilli(bytes.getLong()), now);

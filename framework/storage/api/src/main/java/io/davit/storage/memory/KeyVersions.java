@@ -30,13 +30,13 @@ final class KeyVersions {
         return versions.length == 0 ? null : versions[versions.length - 1].entry();
     }
 
-    Optional<Entry> at(long revision) {
+    Optional<Entry> entryAt(long revision) {
         int index = indexAt(revision);
         return index < 0 ? Optional.empty() : Optional.ofNullable(versions[index].entry());
     }
 
     /** Returns a copy without the versions that only revisions up to and including this one need. */
-    KeyVersions compacted(long revision) {
+    KeyVersions compactedTo(long revision) {
         int index = indexAt(revision);
         if (index < 0) {
             return this;

@@ -96,12 +96,12 @@ public final class MemoryStore implements Store {
 
     @Override
     public Optional<Entry> get(String key) {
-        return readLatest(at -> versions(key).at(at));
+        return readLatest(at -> versions(key).entryAt(at));
     }
 
     @Override
     public Optional<Entry> get(String key, long revision) {
-        return readAt(revision, at -> versions(key).at(at));
+        return readAt(revision, at -> versions(key).entryAt(at));
     }
 
     @Override
@@ -150,7 +150,7 @@ public final class MemoryStore implements Store {
                         .mapToLong(MemoryStore::supersededBytes)
                         .sum();
                 log.headMap(revision, true).clear();
-                keys.replaceAll((key, versions) -> versions.compacted(revision));
+                keys.replaceAll((key, versions) -> versions.compactedTo(revision));
                 keys.values().removeIf(KeyVersions::isEmpty);
             }
         } finally {
@@ -164,7 +164,8 @@ public final class MemoryStore implements Store {
         try {
             requireOpen();
             List<Entry> before = new ArrayList<>();
-            keys.values().forEach(versions -> versions.at(compactedRevision).ifPresent(before::add));
+            keys.values()
+                    .forEach(versions -> versions.entryAt(compactedRevision).ifPresent(before::add));
             new MemoryCheckpoint(revision, compactedRevision, before, List.copyOf(log.values())).write(directory);
         } finally {
             lock.unlock();
@@ -229,7 +230,7 @@ public final class MemoryStore implements Store {
             if (!candidate.getKey().startsWith(prefix)) {
                 break;
             }
-            Optional<Entry> entry = candidate.getValue().at(at);
+            Optional<Entry> entry = candidate.getValue().entryAt(at);
             if (entry.isEmpty()) {
                 continue;
             }

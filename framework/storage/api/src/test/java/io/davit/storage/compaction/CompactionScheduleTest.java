@@ -78,14 +78,14 @@ class CompactionScheduleTest {
     @Test
     void theTimelineSurvivesARestart() {
         RevisionTimeline revisionTimeline = new RevisionTimeline(time.clock);
-        revisionTimeline.add(7);
+        revisionTimeline.addSample(7);
         time.advance(Duration.ofMinutes(3));
-        revisionTimeline.add(8);
-        byte[] written = revisionTimeline.write(time.now);
+        revisionTimeline.addSample(8);
+        byte[] written = revisionTimeline.serialize(time.now);
 
         time.advance(Duration.ofMinutes(2));
         RevisionTimeline next = new RevisionTimeline(time.clock);
-        next.read(written, time.now, 100);
+        next.restore(written, time.now, 100);
         assertThat(next.pollOlderThan(Duration.ofMinutes(5))).isEqualTo(7);
         assertThat(next.pollOlderThan(Duration.ofMinutes(5))).isNull();
         time.advance(Duration.ofMinutes(3));
@@ -93,13 +93,13 @@ class CompactionScheduleTest {
     }
 
     @Test
-    void treatsFutureSamplesAsNew() {
+    void clampsFutureSampleTimesToNow() {
         RevisionTimeline revisionTimeline = new RevisionTimeline(time.clock);
-        revisionTimeline.add(7);
-        byte[] written = revisionTimeline.write(time.now.plus(Duration.ofDays(365)));
+        revisionTimeline.addSample(7);
+        byte[] written = revisionTimeline.serialize(time.now.plus(Duration.ofDays(365)));
 
         RevisionTimeline next = new RevisionTimeline(time.clock);
-        next.read(written, time.now, 100);
+        next.restore(written, time.now, 100);
         assertThat(next.pollOlderThan(Duration.ofMinutes(5))).isNull();
         time.advance(Duration.ofMinutes(5));
         assertThat(next.pollOlderThan(Duration.ofMinutes(5))).isEqualTo(7);
@@ -108,12 +108,12 @@ class CompactionScheduleTest {
     @Test
     void ignoresSamplesOfLostRevisions() {
         RevisionTimeline revisionTimeline = new RevisionTimeline(time.clock);
-        revisionTimeline.add(7);
-        byte[] written = revisionTimeline.write(time.now);
+        revisionTimeline.addSample(7);
+        byte[] written = revisionTimeline.serialize(time.now);
 
         time.advance(Duration.ofMinutes(5));
         RevisionTimeline next = new RevisionTimeline(time.clock);
-        next.read(written, time.now, 6);
+        next.restore(written, time.now, 6);
         assertThat(next.pollOlderThan(Duration.ofMinutes(5))).isNull();
     }
 

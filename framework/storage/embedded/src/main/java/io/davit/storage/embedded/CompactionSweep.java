@@ -28,7 +28,7 @@ final class CompactionSweep {
         while (swept < revision) {
             List<RowFormat.LogEntry> step = readLog(swept, revision);
             swept = step.size() < BATCH_SIZE ? revision : step.getLast().revision();
-            remove(step, swept);
+            deleteCompactedRows(step, swept);
         }
     }
 
@@ -46,7 +46,7 @@ final class CompactionSweep {
         });
     }
 
-    private void remove(List<RowFormat.LogEntry> step, long swept) {
+    private void deleteCompactedRows(List<RowFormat.LogEntry> step, long swept) {
         try (WriteBatch rows = new WriteBatch()) {
             for (RowFormat.LogEntry logged : step) {
                 rows.delete(RowFormat.logKey(logged.revision()));

@@ -49,14 +49,14 @@ public final class EmbeddedStore implements Store {
     private final Watches watches;
     private final WriteSequencer sequencer;
     private final CompactionSweep sweep;
-    private final WriteSequencer.SpaceCheck space;
+    private final WriteSequencer.SpaceCheck spaceCheck;
     private final Object compactionLock = new Object();
 
     private volatile boolean closed;
     private long markedGeneration;
 
     private EmbeddedStore(
-            DataDirectory directory, RocksDatabase rocks, DurabilityMarker durabilityMarker, TestHooks seams)
+            DataDirectory directory, RocksDatabase rocks, DurabilityMarker durabilityMarker, TestHooks hooks)
             throws IOException, RocksDBException {
         this.directory = directory;
         this.rocks = rocks;
@@ -65,20 +65,20 @@ public final class EmbeddedStore implements Store {
         this.reader = new RevisionReader(rocks, revisions);
         this.watches = new Watches(revisions.visible, reader::replay);
         this.sweep = new CompactionSweep(rocks);
-        this.space = seams.space(directory, rocks);
+        this.spaceCheck = hooks.spaceCheck(directory, rocks);
         this.sequencer = new WriteSequencer(
-                reader, revisions, watches, this::markDurable, seams.commit(rocks), space, this::writeError);
+                reader, revisions, watches, this::markDurable, hooks.committer(rocks), spaceCheck, this::writeError);
         recordManifestPosition();
     }
 
     /** Hooks with which tests inject disk failures. */
     interface TestHooks {
 
-        default WriteSequencer.Committer commit(RocksDatabase rocks) {
+        default WriteSequencer.Committer committer(RocksDatabase rocks) {
             return rocks::writeDurably;
         }
 
-        default WriteSequencer.SpaceCheck space(DataDirectory directory, RocksDatabase rocks) throws IOException {
+        default WriteSequencer.SpaceCheck spaceCheck(DataDirectory directory, RocksDatabase rocks) throws IOException {
             return DiskSpace.of(directory, rocks);
         }
     }
@@ -103,7 +103,7 @@ public final class EmbeddedStore implements Store {
         try {
             return open(directory);
         } catch (DamagedException e) {
-            reporter.accept(Salvage.of(directory));
+            reporter.accept(Salvage.recover(directory));
             return open(directory);
         }
     }
@@ -114,7 +114,7 @@ public final class EmbeddedStore implements Store {
      * @throws StoreException if the snapshot is invalid or corrupt, in which case nothing is changed
      */
     public static Restored restore(Path copy, Path directory) {
-        return Restore.of(copy, directory);
+        return Restore.restore(copy, directory);
     }
 
     /**
@@ -134,14 +134,14 @@ public final class EmbeddedStore implements Store {
         return open(directory, new TestHooks() {}, revision);
     }
 
-    static EmbeddedStore open(Path path, TestHooks seams) {
-        return open(path, seams, 0);
+    static EmbeddedStore open(Path path, TestHooks hooks) {
+        return open(path, hooks, 0);
     }
 
     /**
      * @param before the last revision of the store that this one succeeds; 0 for none
      */
-    private static EmbeddedStore open(Path path, TestHooks seams, long before) {
+    private static EmbeddedStore open(Path path, TestHooks hooks, long before) {
         DataDirectory directory = DataDirectory.acquire(path);
         RocksDatabase rocks = null;
         try {
@@ -163,7 +163,7 @@ public final class EmbeddedStore implements Store {
                 directory.sync();
             }
             EmbeddedStore store =
-                    new EmbeddedStore(directory, rocks, DurabilityMarker.open(directory.markerFile()), seams);
+                    new EmbeddedStore(directory, rocks, DurabilityMarker.open(directory.markerFile()), hooks);
             rocks.flushAsync();
             store.sequencer.start();
             return store;
@@ -245,8 +245,8 @@ public final class EmbeddedStore implements Store {
             saveCompactedRevision(revision);
             revisions.compacted = revision;
             sweep.sweepUpTo(revision);
-            if (space.checkFreeSpace() != null) {
-                rocks.reclaim();
+            if (spaceCheck.checkFreeSpace() != null) {
+                rocks.reclaimSpace();
             }
         }
     }

@@ -18,15 +18,15 @@ import org.rocksdb.RocksDBException;
  */
 final class Restore {
 
-    private final Path copy;
+    private final Path checkpoint;
     private final DataDirectory directory;
 
-    private Restore(Path copy, DataDirectory directory) {
-        this.copy = copy;
+    private Restore(Path checkpoint, DataDirectory directory) {
+        this.checkpoint = checkpoint;
         this.directory = directory;
     }
 
-    static EmbeddedStore.Restored of(Path copy, Path into) {
+    static EmbeddedStore.Restored restore(Path copy, Path into) {
         if (!Files.isRegularFile(copy.resolve("format")) || !Files.isDirectory(copy.resolve("db"))) {
             throw new StoreException(
                     copy + " is not a snapshot of the embedded store; specify a directory that contains one");
@@ -41,8 +41,8 @@ final class Restore {
     private EmbeddedStore.Restored run() throws IOException {
         Path prepared = directory.path().resolve(DataDirectory.TEMP_PREFIX);
         try {
-            long revision = prepare(prepared);
-            Path replaced = Files.exists(directory.database()) ? moveAside() : null;
+            long revision = prepareDirectory(prepared);
+            Path replaced = Files.exists(directory.database()) ? moveOldStoreAside() : null;
             // A crash in between leaves a marker without a database, which is reported as corruption and never opened
             // as an empty store.
             Files.move(prepared.resolve("db"), directory.database(), StandardCopyOption.ATOMIC_MOVE);
@@ -58,11 +58,11 @@ final class Restore {
         }
     }
 
-    private long prepare(Path prepared) throws IOException {
+    private long prepareDirectory(Path prepared) throws IOException {
         Files.createDirectory(prepared);
-        DatabaseFiles.copy(copy.resolve("db"), prepared.resolve("db"));
+        DatabaseFiles.copy(checkpoint.resolve("db"), prepared.resolve("db"));
         for (String file : new String[] {"format", "newest"}) {
-            Files.copy(copy.resolve(file), prepared.resolve(file));
+            Files.copy(checkpoint.resolve(file), prepared.resolve(file));
         }
         long revision;
         try (EmbeddedStore store = EmbeddedStore.open(prepared)) {
@@ -77,7 +77,7 @@ final class Restore {
     }
 
     /** Moves the current store aside, in a form that can be restored. */
-    private @Nullable Path moveAside() throws IOException {
+    private @Nullable Path moveOldStoreAside() throws IOException {
         Path replaced = DatabaseFiles.nextNumbered(directory.path(), "replaced");
         Files.copy(directory.path().resolve("format"), replaced.resolve("format"));
         if (Files.exists(directory.markerFile())) {

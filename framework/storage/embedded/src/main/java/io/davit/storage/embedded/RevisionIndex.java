@@ -17,13 +17,14 @@ final class RevisionIndex {
     /** The key may or may not exist, so the caller must read the database. */
     static final long UNKNOWN = -1;
 
-    private static final VarHandle LONGS = MethodHandles.byteArrayViewVarHandle(long[].class, ByteOrder.LITTLE_ENDIAN);
+    private static final VarHandle LONG_VIEW =
+            MethodHandles.byteArrayViewVarHandle(long[].class, ByteOrder.LITTLE_ENDIAN);
     private static final long SEED = new SecureRandom().nextLong();
 
     /* Open addressing with linear probing: a revision of 0 is a free slot, so a hash is only looked at beside a revision. */
     private long[] hashes = new long[1 << 10];
     private long[] revisions = new long[1 << 10];
-    private int used;
+    private int usedSlots;
 
     /** Returns the hash of a key, given the row of one of its versions. */
     static long hash(byte[] versionRow) {
@@ -31,7 +32,7 @@ final class RevisionIndex {
         long hash = SEED ^ end;
         int at = 0;
         for (; at + Long.BYTES <= end; at += Long.BYTES) {
-            hash = mix(hash ^ (long) LONGS.get(versionRow, at));
+            hash = mix(hash ^ (long) LONG_VIEW.get(versionRow, at));
         }
         long rest = 0;
         for (; at < end; at++) {
@@ -53,7 +54,7 @@ final class RevisionIndex {
         if (revisions[slot] == UNKNOWN) {
             return;
         }
-        if (revisions[slot] == 0 && ++used > revisions.length / 3 * 2) {
+        if (revisions[slot] == 0 && ++usedSlots > revisions.length / 3 * 2) {
             grow();
             slot = slot(hash);
         }
@@ -66,7 +67,7 @@ final class RevisionIndex {
         if (revisions[hole] <= 0) {
             return;
         }
-        used--;
+        usedSlots--;
         int mask = revisions.length - 1;
         // Shift later entries back into the freed slot, so that linear probing does not stop early.
         for (int next = (hole + 1) & mask; revisions[next] != 0; next = (next + 1) & mask) {
@@ -112,7 +113,7 @@ final class RevisionIndex {
 
     @Override
     public String toString() {
-        return used + " keys, "
+        return usedSlots + " keys, "
                 + Arrays.stream(revisions)
                         .filter(revision -> revision == UNKNOWN)
                         .count() + " of them with a shared hash";

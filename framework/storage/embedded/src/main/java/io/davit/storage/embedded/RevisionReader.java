@@ -51,11 +51,11 @@ final class RevisionReader {
 
     /** Fills the index with the latest revision of every live key, without checking that it is readable. */
     void populateIndex(RevisionIndex revisionIndex) {
-        byte[] start = {RowFormat.VERSION};
+        byte[] start = {RowFormat.VERSION_ROW};
         byte[] kind = new byte[1];
         rocks.scan(rows -> {
             rows.seek(start);
-            while (rows.isValid() && rows.key()[0] == RowFormat.VERSION) {
+            while (rows.isValid() && rows.key()[0] == RowFormat.VERSION_ROW) {
                 byte[] row = rows.key();
                 rows.value(ByteBuffer.wrap(kind));
                 if (kind[0] == RowFormat.PRESENT) {
@@ -64,7 +64,7 @@ final class RevisionReader {
                             hash,
                             revisionIndex.find(hash) == 0 ? RowFormat.versionRevision(row) : RevisionIndex.UNKNOWN);
                 }
-                skip(rows, row, -1);
+                skipNewerVersions(rows, row, -1);
             }
             return true;
         });
@@ -104,7 +104,7 @@ final class RevisionReader {
     }
 
     void replay(long after, long upTo, Consumer<Change> to) {
-        rocks.snapshot((db, at, rows) -> {
+        rocks.readFromSnapshot((db, at, rows) -> {
             if (revisions.compacted > after) {
                 throw new CompactedException(after, revisions.compacted);
             }
@@ -119,11 +119,12 @@ final class RevisionReader {
         });
     }
 
-    private static Change readChange(RocksDB db, ReadOptions at, RowFormat.LogEntry logged) throws RocksDBException {
-        Entry entry = logged.present() ? readVersion(db, at, logged.key(), logged.revision()) : null;
-        Entry previous =
-                logged.previousRevision() == 0 ? null : readVersion(db, at, logged.key(), logged.previousRevision());
-        return new Change(logged.key(), logged.revision(), entry, previous);
+    private static Change readChange(RocksDB db, ReadOptions at, RowFormat.LogEntry logEntry) throws RocksDBException {
+        Entry entry = logEntry.present() ? readVersion(db, at, logEntry.key(), logEntry.revision()) : null;
+        Entry previous = logEntry.previousRevision() == 0
+                ? null
+                : readVersion(db, at, logEntry.key(), logEntry.previousRevision());
+        return new Change(logEntry.key(), logEntry.revision(), entry, previous);
     }
 
     private static @Nullable Entry readVersion(RocksDB db, ReadOptions at, String key, long revision)
@@ -160,7 +161,7 @@ final class RevisionReader {
                     break;
                 }
                 if (RowFormat.versionRevision(row) > at) {
-                    skip(rows, row, at);
+                    skipNewerVersions(rows, row, at);
                     continue;
                 }
                 if (limit == 0 || count < limit) {
@@ -173,14 +174,14 @@ final class RevisionReader {
                     rows.value(ByteBuffer.wrap(kind));
                     remaining += kind[0] == RowFormat.PRESENT ? 1 : 0;
                 }
-                skip(rows, row, -1);
+                skipNewerVersions(rows, row, -1);
             }
             return remaining;
         });
     }
 
     /** Advances to the first version of the same key at or before {@code at}, or else to the next key. */
-    private static void skip(RocksIterator rows, byte[] row, long at) {
+    private static void skipNewerVersions(RocksIterator rows, byte[] row, long at) {
         for (int step = 0; step < MAX_STEPS_BEFORE_SEEK; step++) {
             rows.next();
             if (!rows.isValid()) {

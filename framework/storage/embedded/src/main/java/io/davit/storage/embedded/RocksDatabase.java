@@ -61,7 +61,7 @@ final class RocksDatabase implements AutoCloseable {
     private final BloomFilter filter = new BloomFilter(10);
     private final Options options = new Options();
     private final WriteOptions syncOptions = new WriteOptions().setSync(true);
-    private final WriteOptions durableWithoutStall =
+    private final WriteOptions syncNoStallOptions =
             new WriteOptions().setSync(true).setNoSlowdown(true);
     private final CompactRangeOptions reclaimOptions = new CompactRangeOptions();
     private final WriteOptions noSyncOptions = new WriteOptions();
@@ -161,7 +161,7 @@ final class RocksDatabase implements AutoCloseable {
     }
 
     /** Reads from a consistent snapshot, with both gets and iterators. */
-    <T> T snapshot(SnapshotOperation<T> read) {
+    <T> T readFromSnapshot(SnapshotOperation<T> read) {
         return execute(db -> {
             Snapshot snapshot = db.getSnapshot();
             try (ReadOptions at = new ReadOptions().setSnapshot(snapshot);
@@ -197,7 +197,7 @@ final class RocksDatabase implements AutoCloseable {
 
     private boolean tryWriteDurably(WriteBatch batch) throws RocksDBException {
         try {
-            db.write(durableWithoutStall, batch);
+            db.write(syncNoStallOptions, batch);
             return true;
         } catch (RocksDBException e) {
             if (e.getStatus() == null || e.getStatus().getCode() != Status.Code.Incomplete) {
@@ -240,7 +240,7 @@ final class RocksDatabase implements AutoCloseable {
      * Runs a RocksDB compaction to reclaim the space of deleted rows now, if the disk has room for it. Closing the
      * database cancels it.
      */
-    void reclaim() {
+    void reclaimSpace() {
         execute(db -> {
             try {
                 db.compactRange(db.getDefaultColumnFamily(), null, null, reclaimOptions);
@@ -316,7 +316,7 @@ final class RocksDatabase implements AutoCloseable {
             closed = true;
             db.close();
             syncOptions.close();
-            durableWithoutStall.close();
+            syncNoStallOptions.close();
             noSyncOptions.close();
             reclaimOptions.close();
             options.close();

@@ -28,23 +28,23 @@ import org.jspecify.annotations.Nullable;
 final class RowFormat {
 
     static final byte LOG = 'l';
-    static final byte META = 'm';
-    static final byte VERSION = 'v';
+    static final byte META_ROW = 'm';
+    static final byte VERSION_ROW = 'v';
 
     static final byte DELETED = 0;
     static final byte PRESENT = 1;
 
-    static final byte[] COMPACTED_KEY = {META, 'c'};
-    static final byte[] SWEPT_KEY = {META, 's'};
+    static final byte[] COMPACTED_KEY = {META_ROW, 'c'};
+    static final byte[] SWEPT_KEY = {META_ROW, 's'};
 
     /** The row for {@link EmbeddedStore#remember}, whose value is not a number. */
-    static final byte[] METADATA_KEY = {META, 'r'};
+    static final byte[] METADATA_KEY = {META_ROW, 'r'};
 
     private static final int NUMBER_BYTES = Long.BYTES;
     private static final int TERMINATOR_BYTES = 2;
     private static final int HEADER_SIZE = 1 + NUMBER_BYTES;
 
-    private static final VarHandle LONGS = MethodHandles.byteArrayViewVarHandle(long[].class, ByteOrder.BIG_ENDIAN);
+    private static final VarHandle LONG_VIEW = MethodHandles.byteArrayViewVarHandle(long[].class, ByteOrder.BIG_ENDIAN);
 
     private RowFormat() {}
 
@@ -79,8 +79,8 @@ final class RowFormat {
     }
 
     static void setLogRevisions(byte[] logValue, long previous, long created) {
-        LONGS.set(logValue, 1, previous);
-        LONGS.set(logValue, 1 + NUMBER_BYTES, created);
+        LONG_VIEW.set(logValue, 1, previous);
+        LONG_VIEW.set(logValue, 1 + NUMBER_BYTES, created);
     }
 
     static LogEntry decodeLogEntry(byte[] row, byte[] value) {
@@ -98,7 +98,7 @@ final class RowFormat {
     static byte[] versionPrefix(String prefix) {
         byte[] key = utf8(prefix);
         byte[] row = new byte[1 + key.length + countZeroBytes(key)];
-        row[0] = VERSION;
+        row[0] = VERSION_ROW;
         escape(key, row);
         return row;
     }
@@ -157,12 +157,12 @@ final class RowFormat {
 
     static void setCreateRevision(byte[] versionValue, long created) {
         if (versionValue[0] == PRESENT) {
-            LONGS.set(versionValue, 1, created);
+            LONG_VIEW.set(versionValue, 1, created);
         }
     }
 
     static void setRevision(byte[] versionKey, long revision) {
-        LONGS.set(versionKey, versionKey.length - NUMBER_BYTES, ~revision);
+        LONG_VIEW.set(versionKey, versionKey.length - NUMBER_BYTES, ~revision);
     }
 
     static Version decodeVersion(byte[] row, byte[] value) {

@@ -29,7 +29,7 @@ final class Salvage {
     }
 
     /** Recovers the store, and returns a one-line summary. */
-    static String of(Path path) {
+    static String recover(Path path) {
         try (DataDirectory directory = DataDirectory.acquire(path)) {
             return new Salvage(directory).run();
         } catch (IOException e) {
@@ -105,7 +105,7 @@ final class Salvage {
                     byte[] row = all.key();
                     boolean isNewer = RowFormat.isLogKey(row)
                             ? RowFormat.logRevision(row) > last
-                            : row[0] == RowFormat.VERSION && RowFormat.versionRevision(row) > last;
+                            : row[0] == RowFormat.VERSION_ROW && RowFormat.versionRevision(row) > last;
                     if (isNewer) {
                         delete(rows, row);
                     }

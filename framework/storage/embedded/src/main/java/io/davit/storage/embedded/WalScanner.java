@@ -34,10 +34,10 @@ final class WalScanner {
         CLEAN,
 
         /** The remaining bytes are either corrupt or left over from the file's previous use. */
-        DOUBTFUL,
+        POSSIBLY_CORRUPT,
 
         /** Valid records follow an unreadable one. */
-        DAMAGED
+        CORRUPT
     }
 
     /** Returns the log file in which reading stops early, or null if there are no log files. */
@@ -51,10 +51,10 @@ final class WalScanner {
         Path doubtful = logs.isEmpty() ? null : logs.getLast();
         for (Path log : logs) {
             TailState end = findEnd(log);
-            if (end == TailState.DAMAGED) {
+            if (end == TailState.CORRUPT) {
                 return log;
             }
-            if (end == TailState.DOUBTFUL) {
+            if (end == TailState.POSSIBLY_CORRUPT) {
                 doubtful = log;
             }
         }
@@ -76,11 +76,11 @@ final class WalScanner {
         boolean clean = true;
         for (int offset = at; offset < bytes.limit(); offset++) {
             if (recordEnd(bytes, offset, number) > 0) {
-                return TailState.DAMAGED;
+                return TailState.CORRUPT;
             }
             clean &= bytes.get(offset) == 0;
         }
-        return clean ? TailState.CLEAN : TailState.DOUBTFUL;
+        return clean ? TailState.CLEAN : TailState.POSSIBLY_CORRUPT;
     }
 
     /** Returns the end of the record that starts at {@code from}, or 0 if there is no complete record of this file. */

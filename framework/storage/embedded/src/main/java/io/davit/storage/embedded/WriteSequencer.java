@@ -49,7 +49,7 @@ final class WriteSequencer implements AutoCloseable {
     private final Map<String, Change> batch = new HashMap<>();
     private final WriteBatch rows = new WriteBatch();
 
-    private boolean rejecting;
+    private boolean rejectingWrites;
     private volatile boolean idle;
     private volatile @Nullable StoreException rejection;
 
@@ -232,7 +232,7 @@ final class WriteSequencer implements AutoCloseable {
         List<Change> changes = new ArrayList<>(writes.size());
         List<@Nullable Outcome> outcomes = new ArrayList<>(writes.size());
         for (PendingWrite write : writes) {
-            outcomes.add(decideOrFail(write, changes));
+            outcomes.add(evaluateWriteOrFail(write, changes));
         }
         if (!changes.isEmpty()) {
             try {
@@ -260,15 +260,15 @@ final class WriteSequencer implements AutoCloseable {
     }
 
     private void logWritesRejected(StoreException reason) {
-        if (!rejecting) {
-            rejecting = true;
+        if (!rejectingWrites) {
+            rejectingWrites = true;
             LOG.log(Level.WARNING, "rejecting writes: " + reason.getMessage());
         }
     }
 
     private void logWritesResumed(Change written) {
-        if (rejecting && written.entry() != null) {
-            rejecting = false;
+        if (rejectingWrites && written.entry() != null) {
+            rejectingWrites = false;
             LOG.log(Level.WARNING, "accepting writes again: disk space is available");
         }
     }
@@ -287,31 +287,33 @@ final class WriteSequencer implements AutoCloseable {
     }
 
     /* A key that cannot be read is no reason to refuse the other writes. */
-    private @Nullable Outcome decideOrFail(PendingWrite write, List<Change> changes) throws RocksDBException {
+    private @Nullable Outcome evaluateWriteOrFail(PendingWrite write, List<Change> changes) throws RocksDBException {
         try {
-            return decide(write, changes);
+            return evaluateWrite(write, changes);
         } catch (StoreException e) {
             write.complete(e);
             return null;
         }
     }
 
-    private Outcome decide(PendingWrite write, List<Change> changes) throws RocksDBException {
+    private Outcome evaluateWrite(PendingWrite write, List<Change> changes) throws RocksDBException {
         long head = revisionIndex.find(write.hash);
         boolean creates = head == 0 && write.expectedRevision == 0 && write.value != null;
         boolean follows = head == write.expectedRevision && write.previous != null;
-        Entry current = creates ? null : follows && !batch.containsKey(write.key) ? write.previous : read(write, head);
+        Entry current = creates
+                ? null
+                : follows && !batch.containsKey(write.key) ? write.previous : readCurrentEntry(write, head);
         if (isStale(current, write)) {
             return new Outcome.Stale(current);
         }
-        Change change = change(write, revisions.visible + changes.size() + 1, current);
-        add(change, write);
+        Change change = toChange(write, revisions.visible + changes.size() + 1, current);
+        addToBatch(change, write);
         changes.add(change);
         return new Outcome.Committed(change.revision());
     }
 
     /** Returns the key's latest entry, from this batch or from the database. */
-    private @Nullable Entry read(PendingWrite write, long head) {
+    private @Nullable Entry readCurrentEntry(PendingWrite write, long head) {
         Change pending = batch.get(write.key);
         if (pending != null) {
             return pending.entry();
@@ -329,13 +331,13 @@ final class WriteSequencer implements AutoCloseable {
                 : write.expectedRevision != current.modRevision();
     }
 
-    private static Change change(PendingWrite write, long revision, @Nullable Entry current) {
+    private static Change toChange(PendingWrite write, long revision, @Nullable Entry current) {
         long created = current == null ? revision : current.createRevision();
         Entry entry = write.value == null ? null : new Entry(write.key, write.value, created, revision);
         return new Change(write.key, revision, entry, current);
     }
 
-    private void add(Change change, PendingWrite write) throws RocksDBException {
+    private void addToBatch(Change change, PendingWrite write) throws RocksDBException {
         Entry entry = change.entry();
         Entry previous = change.previous();
         long created = entry == null ? 0 : entry.createRevision();

@@ -76,11 +76,11 @@ final class CrashWriter {
         return value;
     }
 
-    private void report(byte what, Change change) {
+    private void report(byte kind, Change change) {
         try {
             ByteArrayOutputStream line = new ByteArrayOutputStream(64);
             DataOutputStream fields = new DataOutputStream(line);
-            fields.writeByte(what);
+            fields.writeByte(kind);
             fields.writeLong(change.revision());
             fields.writeInt(
                     fingerprint(change.entry() == null ? null : change.entry().value()));

@@ -41,7 +41,7 @@ class RestoreTest {
         assertThat(restored.revision()).isEqualTo(2);
         assertThat(keys(data)).containsExactly("/a");
         assertThat(revision(data)).isGreaterThan(3);
-        assertThat(keys(replaced(restored))).containsExactly("/a", "/b");
+        assertThat(keys(replacedDirectory(restored))).containsExactly("/a", "/b");
     }
 
     @Test
@@ -54,7 +54,7 @@ class RestoreTest {
 
     @Test
     void canRestoreTheReplacedStore() {
-        Path replaced = replaced(EmbeddedStore.restore(snapshot, data));
+        Path replaced = replacedDirectory(EmbeddedStore.restore(snapshot, data));
 
         EmbeddedStore.restore(replaced, data);
         assertThat(keys(data)).containsExactly("/a", "/b");
@@ -83,7 +83,7 @@ class RestoreTest {
         }
     }
 
-    private static Path replaced(EmbeddedStore.Restored restored) {
+    private static Path replacedDirectory(EmbeddedStore.Restored restored) {
         @Nullable Path replaced = restored.replaced();
         assertThat(replaced).isNotNull();
         return replaced == null ? Path.of("") : replaced;

@@ -109,7 +109,7 @@ class StoreFailureTest {
     }
 
     @Test
-    void rejectsANewerFormat() throws IOException {
+    void rejectsANewerStorageFormat() throws IOException {
         write(tempDir, 3);
         Files.writeString(tempDir.resolve("format"), "davit-store 2\n");
         assertRejected(
@@ -140,11 +140,11 @@ class StoreFailureTest {
         try (EmbeddedStore store = EmbeddedStore.open(data)) {
             // A refused open in this process must not give the lock away.
             assertRejected(data, "is in use by another Davit");
-            assertThat(report(libraries, data))
+            assertThat(openInChildJvm(libraries, data))
                     .isEqualTo(data + " is in use by another Davit process; stop it, or specify another directory");
             assertThat(store.revision()).isEqualTo(1);
         }
-        assertThat(report(libraries, data)).isEqualTo("opened at revision 1");
+        assertThat(openInChildJvm(libraries, data)).isEqualTo("opened at revision 1");
     }
 
     @Test
@@ -156,8 +156,8 @@ class StoreFailureTest {
         assertThat(filesOf(temporary)).isEmpty();
     }
 
-    private static String report(Path libraries, Path data) throws Exception {
-        Process child = ChildJvm.start(libraries, OpenAndReport.class, data);
+    private static String openInChildJvm(Path libraries, Path data) throws Exception {
+        Process child = ChildJvm.start(libraries, OpenStoreMain.class, data);
         String said = new String(child.getInputStream().readAllBytes(), UTF_8).strip();
         assertThat(child.waitFor(60, TimeUnit.SECONDS)).isTrue();
         return said;
@@ -266,7 +266,7 @@ class StoreFailureTest {
     void rejectsWritesOnlyWhileTheDiskIsFull() throws IOException {
         try (TinyDisk disk = TinyDisk.mount(tempDir.resolve("disk"), 64);
                 EmbeddedStore store = EmbeddedStore.open(disk.path().resolve("data"))) {
-            long a = committed(store.compareAndSet("/a", 0, new byte[1000]));
+            long a = committedRevision(store.compareAndSet("/a", 0, new byte[1000]));
             Path filler = disk.path().resolve("filler");
             fill(filler);
             assertThatExceptionOfType(StoreException.class)
@@ -277,7 +277,7 @@ class StoreFailureTest {
             assertThat(store.get("/b")).isEmpty();
             assertThat(store.revision()).isEqualTo(a);
             Files.delete(filler);
-            committed(store.compareAndSet("/b", 0, new byte[1000]));
+            committedRevision(store.compareAndSet("/b", 0, new byte[1000]));
         }
     }
 
@@ -293,14 +293,14 @@ class StoreFailureTest {
                 byte[] incompressible = new byte[500_000];
                 random.nextBytes(incompressible);
                 try {
-                    revisions.add(committed(store.compareAndSet("/k/" + revisions.size(), 0, incompressible)));
+                    revisions.add(committedRevision(store.compareAndSet("/k/" + revisions.size(), 0, incompressible)));
                 } catch (StoreException e) {
                     full = e;
                 }
             }
             assertThat(full).hasMessageContaining("must stay in reserve");
             for (int i = 0; i < revisions.size(); i++) {
-                committed(store.compareAndSet("/k/" + i, revisions.get(i), null));
+                committedRevision(store.compareAndSet("/k/" + i, revisions.get(i), null));
             }
             store.compact(store.revision());
             assertThat(store.compareAndSet("/b", 0, new byte[1000])).isInstanceOf(Outcome.Committed.class);
@@ -313,7 +313,7 @@ class StoreFailureTest {
         RocksDatabase[] database = new RocksDatabase[1];
         EmbeddedStore.TestHooks withoutReserve = new EmbeddedStore.TestHooks() {
             @Override
-            public WriteSequencer.SpaceCheck space(DataDirectory directory, RocksDatabase rocks) {
+            public WriteSequencer.SpaceCheck spaceCheck(DataDirectory directory, RocksDatabase rocks) {
                 database[0] = rocks;
                 return () -> null;
             }
@@ -345,7 +345,7 @@ class StoreFailureTest {
                 assertThat(retryUntilSpaceIsFree(() -> store.compareAndSet("/x", 0, new byte[1])))
                         .isInstanceOf(Outcome.Committed.class);
                 assertThat(store.list("/k/", null, 0, 0).entries()).hasSize(acknowledged);
-                pause(database[0]);
+                pauseBackgroundWork(database[0]);
                 // as if it had been killed now
                 copy(data, tempDir.resolve("killed"));
             }
@@ -358,7 +358,7 @@ class StoreFailureTest {
         }
     }
 
-    private static void pause(RocksDatabase rocks) {
+    private static void pauseBackgroundWork(RocksDatabase rocks) {
         rocks.execute(db -> {
             db.pauseBackgroundWork();
             return true;
@@ -382,7 +382,7 @@ class StoreFailureTest {
         AtomicInteger left = new AtomicInteger(2);
         EmbeddedStore.TestHooks failing = new EmbeddedStore.TestHooks() {
             @Override
-            public WriteSequencer.Committer commit(RocksDatabase rocks) {
+            public WriteSequencer.Committer committer(RocksDatabase rocks) {
                 return rows -> failAfter(left, rocks, rows, writtenNevertheless);
             }
         };
@@ -390,8 +390,8 @@ class StoreFailureTest {
         try (EmbeddedStore store = EmbeddedStore.open(tempDir, failing)) {
             RecordingWatchListener recorder = new RecordingWatchListener();
             store.watch("", 1, recorder);
-            committed(store.compareAndSet("/a", 0, new byte[1]));
-            b = committed(store.compareAndSet("/b", 0, new byte[1]));
+            committedRevision(store.compareAndSet("/a", 0, new byte[1]));
+            b = committedRevision(store.compareAndSet("/b", 0, new byte[1]));
             for (String key : List.of("/c", "/d")) {
                 assertThatExceptionOfType(StoreException.class)
                         .isThrownBy(() -> store.compareAndSet(key, 0, new byte[1]))
@@ -408,7 +408,7 @@ class StoreFailureTest {
         try (EmbeddedStore store = EmbeddedStore.open(tempDir)) {
             assertThat(store.get("/b").map(Entry::modRevision)).contains(b);
             assertThat(store.get("/c").isPresent()).isEqualTo(writtenNevertheless);
-            assertThat(committed(store.compareAndSet("/d", 0, new byte[1])))
+            assertThat(committedRevision(store.compareAndSet("/d", 0, new byte[1])))
                     .isEqualTo(writtenNevertheless ? b + 2 : b + 1);
         }
     }
@@ -418,7 +418,7 @@ class StoreFailureTest {
         AtomicInteger rejections = new AtomicInteger();
         EmbeddedStore.TestHooks fullForAWhile = new EmbeddedStore.TestHooks() {
             @Override
-            public WriteSequencer.Committer commit(RocksDatabase rocks) {
+            public WriteSequencer.Committer committer(RocksDatabase rocks) {
                 return rows -> {
                     if (rejections.getAndDecrement() > 0) {
                         throw new RocksDBException(new Status(Status.Code.IOError, Status.SubCode.NoSpace, "No space"));
@@ -428,16 +428,18 @@ class StoreFailureTest {
             }
         };
         try (EmbeddedStore store = EmbeddedStore.open(tempDir, fullForAWhile)) {
-            long a = committed(store.compareAndSet("/a", 0, new byte[1]));
-            long b = committed(store.compareAndSet("/b", 0, new byte[1]));
+            long a = committedRevision(store.compareAndSet("/a", 0, new byte[1]));
+            long b = committedRevision(store.compareAndSet("/b", 0, new byte[1]));
             rejections.set(3);
             assertFull(() -> store.compareAndSet("/a", a, new byte[2]));
             assertFull(() -> store.compareAndSet("/b", b, null));
             assertFull(() -> store.compareAndSet("/c", 0, new byte[1]));
             assertThat(store.revision()).isEqualTo(b);
-            assertThat(committed(store.compareAndSet("/a", a, new byte[2]))).isEqualTo(b + 1);
-            assertThat(committed(store.compareAndSet("/b", b, null))).isEqualTo(b + 2);
-            assertThat(committed(store.compareAndSet("/c", 0, new byte[1]))).isEqualTo(b + 3);
+            assertThat(committedRevision(store.compareAndSet("/a", a, new byte[2])))
+                    .isEqualTo(b + 1);
+            assertThat(committedRevision(store.compareAndSet("/b", b, null))).isEqualTo(b + 2);
+            assertThat(committedRevision(store.compareAndSet("/c", 0, new byte[1])))
+                    .isEqualTo(b + 3);
         }
     }
 
@@ -476,7 +478,7 @@ class StoreFailureTest {
     private static void write(Path directory, int keys) {
         try (EmbeddedStore store = EmbeddedStore.open(directory)) {
             for (int i = 0; i < keys; i++) {
-                committed(store.compareAndSet("/k/" + i, 0, ("value " + i).getBytes(UTF_8)));
+                committedRevision(store.compareAndSet("/k/" + i, 0, ("value " + i).getBytes(UTF_8)));
             }
         }
     }
@@ -495,7 +497,7 @@ class StoreFailureTest {
         }
         try (EmbeddedStore store = EmbeddedStore.open(directory)) {
             for (int i = 0; i < 30; i++) {
-                committed(store.compareAndSet("/later/" + i, 0, ("value " + i).getBytes(UTF_8)));
+                committedRevision(store.compareAndSet("/later/" + i, 0, ("value " + i).getBytes(UTF_8)));
             }
         }
     }
@@ -585,7 +587,7 @@ class StoreFailureTest {
         }
     }
 
-    private static long committed(@Nullable Outcome outcome) {
+    private static long committedRevision(@Nullable Outcome outcome) {
         assertThat(outcome).isInstanceOf(Outcome.Committed.class);
         return outcome instanceof Outcome.Committed(long revision) ? revision : 0;
     }

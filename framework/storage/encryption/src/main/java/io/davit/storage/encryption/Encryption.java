@@ -55,7 +55,9 @@ public final class Encryption implements AutoCloseable {
      */
     public Store over(Store store) {
         return new EncryptedStore(
-                store, () -> EncryptionConfiguration.IDENTITY_ONLY, resource -> () -> configuration.of(resource));
+                store,
+                () -> EncryptionConfiguration.IDENTITY_ONLY,
+                resource -> () -> configuration.providersFor(resource));
     }
 
     /** Stops reloading the file. The wrapped stores can no longer decrypt their values afterwards. */

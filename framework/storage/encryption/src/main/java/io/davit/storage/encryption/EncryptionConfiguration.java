@@ -21,7 +21,7 @@ record EncryptionConfiguration(Map<GroupResource, List<Provider>> providers) {
      * Returns the providers of a resource: the first one encrypts, and all can decrypt. Resources that are not
      * configured are not encrypted.
      */
-    List<Provider> of(GroupResource resource) {
+    List<Provider> providersFor(GroupResource resource) {
         List<Provider> exact = providers.get(resource);
         List<Provider> ofGroup = exact == null ? providers.get(new GroupResource(resource.group(), WILDCARD)) : exact;
         return ofGroup == null ? providers.getOrDefault(ALL_RESOURCES, IDENTITY_ONLY) : ofGroup;

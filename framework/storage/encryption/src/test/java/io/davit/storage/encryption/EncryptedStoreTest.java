@@ -14,15 +14,15 @@ class EncryptedStoreTest extends StoreContract {
 
     @Override
     protected Store openEmpty() {
-        return encrypting(MemoryStore.create());
+        return withEncryption(MemoryStore.create());
     }
 
     @Override
     protected Store openCheckpoint(Path directory) {
-        return encrypting(MemoryStore.open(directory));
+        return withEncryption(MemoryStore.open(directory));
     }
 
-    private static Store encrypting(Store store) {
+    private static Store withEncryption(Store store) {
         return new EncryptedStore(store, () -> PROVIDERS, resource -> () -> PROVIDERS);
     }
 }

@@ -72,7 +72,7 @@ class EncryptionTest {
         return Encryption.of(file);
     }
 
-    private String stored(String key) {
+    private String storedValue(String key) {
         return new String(underlyingStore.get(key).orElseThrow().value(), UTF_8);
     }
 
@@ -86,7 +86,7 @@ class EncryptionTest {
         try (Encryption encryption = open(configuration("[secrets]", aesgcm(1)))) {
             Store secrets = encryption.over(underlyingStore).keeping(SECRETS);
             secrets.compareAndSet(FIRST_KEY, 0, "hush".getBytes(UTF_8));
-            assertThat(stored(FIRST_KEY)).startsWith("k8s:enc:aesgcm:v1:key1:");
+            assertThat(storedValue(FIRST_KEY)).startsWith("k8s:enc:aesgcm:v1:key1:");
             assertThat(secrets.isOutdated(FIRST_KEY)).isFalse();
 
             Files.writeString(file, configuration("[secrets]", aesgcm(2), aesgcm(1)));
@@ -94,7 +94,7 @@ class EncryptionTest {
 
             assertThat(read(secrets, FIRST_KEY)).isEqualTo("hush");
             secrets.compareAndSet(FIRST_KEY, underlyingStore.revision(), "hush".getBytes(UTF_8));
-            assertThat(stored(FIRST_KEY)).startsWith("k8s:enc:aesgcm:v1:key2:");
+            assertThat(storedValue(FIRST_KEY)).startsWith("k8s:enc:aesgcm:v1:key2:");
             assertThat(secrets.isOutdated(FIRST_KEY)).isFalse();
         }
     }
@@ -161,10 +161,10 @@ class EncryptionTest {
             write(store, new GroupResource("batch", "jobs"), "/d");
         }
 
-        assertThat(stored("/a")).isEqualTo("{}");
-        assertThat(stored("/b")).startsWith("k8s:enc:aesgcm:v1:key1:");
-        assertThat(stored("/c")).startsWith("k8s:enc:aesgcm:v1:key2:");
-        assertThat(stored("/d")).isEqualTo("{}");
+        assertThat(storedValue("/a")).isEqualTo("{}");
+        assertThat(storedValue("/b")).startsWith("k8s:enc:aesgcm:v1:key1:");
+        assertThat(storedValue("/c")).startsWith("k8s:enc:aesgcm:v1:key2:");
+        assertThat(storedValue("/d")).isEqualTo("{}");
     }
 
     private static void write(Store store, GroupResource resource, String key) {

@@ -33,7 +33,7 @@ final class CompactedRevision {
     }
 
     /** Determines the compacted revision by querying etcd. */
-    synchronized long find() {
+    synchronized long fetch() {
         long retained = Math.max(1, revision);
         if (!isRetained(retained)) {
             long compacted = retained;
@@ -60,7 +60,7 @@ final class CompactedRevision {
      */
     void requireRetained(long after) {
         if (after < revision || !isRetained(after)) {
-            throw new CompactedException(after, find());
+            throw new CompactedException(after, fetch());
         }
     }
 
@@ -77,7 +77,7 @@ final class CompactedRevision {
             if (!e.isCompacted()) {
                 throw new FutureRevisionException(upTo, watchProgress.revision());
             }
-            find();
+            fetch();
         }
     }
 

@@ -74,7 +74,7 @@ final class EtcdCompactor implements AutoCloseable {
         RevisionSample then = RevisionSample.read(key.getValue().toStringUtf8());
         RevisionSample now = new RevisionSample(response.getHeader().getRevision(), clock.instant());
         if (then != null && then.isWithin(retention, now)) {
-            compaction.find();
+            compaction.fetch();
             return;
         }
         boolean ours = members.write(

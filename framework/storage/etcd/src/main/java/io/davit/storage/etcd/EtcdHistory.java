@@ -62,12 +62,12 @@ final class EtcdHistory implements History {
                 EventBatch step = steps.next(() -> progress.requestProgress(stream));
                 if (step.failure() != null) {
                     throw step.failure() instanceof RevisionRefusedException
-                            ? new CompactedException(after, revision.find())
+                            ? new CompactedException(after, revision.fetch())
                             : step.failure();
                 }
                 // etcd silently omits a deletion at exactly the compacted revision.
                 revision.requireRetained(reached);
-                kv.changes(step.events()).stream()
+                kv.toChanges(step.events()).stream()
                         .filter(change -> change.revision() <= upTo)
                         .forEach(to);
                 reached = step.reachedRevision();

@@ -58,11 +58,11 @@ final class EtcdReader {
     }
 
     Optional<Entry> get(String key) {
-        return kv.first(read(singleKeyRequest(key).build()));
+        return kv.firstEntry(read(singleKeyRequest(key).build()));
     }
 
     Optional<Entry> get(String key, long revision) {
-        return kv.first(readAt(revision, singleKeyRequest(key)));
+        return kv.firstEntry(readAt(revision, singleKeyRequest(key)));
     }
 
     private RangeRequest.Builder singleKeyRequest(String key) {
@@ -109,7 +109,7 @@ final class EtcdReader {
                 .setRangeEnd(range.isEmpty() ? range.rangeStart() : range.rangeEnd())
                 .setLimit(limit);
         RangeResponse response = revision == 0 ? read(request.build()) : readAt(revision, request);
-        List<Entry> entries = response.getKvsList().stream().map(kv::entry).toList();
+        List<Entry> entries = response.getKvsList().stream().map(kv::toEntry).toList();
         long at = revision == 0 ? response.getHeader().getRevision() : revision;
         return new Page(entries, at, response.getMore(), response.getCount() - entries.size());
     }
@@ -135,7 +135,7 @@ final class EtcdReader {
             return read(request.setRevision(revision).build());
         } catch (RevisionRefusedException e) {
             throw e.isCompacted()
-                    ? new CompactedException(revision, compaction.find())
+                    ? new CompactedException(revision, compaction.fetch())
                     : new FutureRevisionException(revision, watchProgress.revision());
         }
     }

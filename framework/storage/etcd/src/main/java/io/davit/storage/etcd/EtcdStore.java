@@ -122,7 +122,7 @@ public final class EtcdStore implements Store {
         EtcdStore store = null;
         try {
             store = new EtcdStore(members, keys);
-            store.compaction.find();
+            store.compaction.fetch();
             store.sharedWatch.start();
             return store;
         } catch (RuntimeException e) {
@@ -240,7 +240,7 @@ public final class EtcdStore implements Store {
                 members.write(KVGrpc.getTxnMethod(), KvMapper.compareAndSet(keys.toEtcdKey(key), expected, value));
         if (!response.getSucceeded()) {
             ResponseOp read = response.getResponses(0);
-            return new Outcome.Stale(kv.first(read.getResponseRange()).orElse(null));
+            return new Outcome.Stale(kv.firstEntry(read.getResponseRange()).orElse(null));
         }
         long revision = response.getHeader().getRevision();
         if (expected == 0 && value != null) {

@@ -25,7 +25,7 @@ final class KvMapper {
         this.keys = keys;
     }
 
-    Entry entry(KeyValue keyValue) {
+    Entry toEntry(KeyValue keyValue) {
         return new Entry(
                 keys.toStoreKey(keyValue.getKey()),
                 keyValue.getValue().toByteArray(),
@@ -34,25 +34,25 @@ final class KvMapper {
     }
 
     /** Returns the entry from the response to a single-key read. */
-    Optional<Entry> first(RangeResponse response) {
-        return response.getKvsList().stream().findFirst().map(this::entry);
+    Optional<Entry> firstEntry(RangeResponse response) {
+        return response.getKvsList().stream().findFirst().map(this::toEntry);
     }
 
     /** Converts watch events, skipping writes to the marker key, which only advance the revision. */
-    List<Change> changes(List<Event> events) {
+    List<Change> toChanges(List<Event> events) {
         return events.stream()
                 .filter(event -> !event.getKv().getKey().equals(keys.markerKey()))
-                .map(this::change)
+                .map(this::toChange)
                 .toList();
     }
 
-    private Change change(Event event) {
+    private Change toChange(Event event) {
         KeyValue written = event.getKv();
         return new Change(
                 keys.toStoreKey(written.getKey()),
                 written.getModRevision(),
-                event.getType() == Event.EventType.DELETE ? null : entry(written),
-                event.hasPrevKv() ? entry(event.getPrevKv()) : null);
+                event.getType() == Event.EventType.DELETE ? null : toEntry(written),
+                event.hasPrevKv() ? toEntry(event.getPrevKv()) : null);
     }
 
     /**

@@ -30,13 +30,13 @@ final class RevisionBump {
     }
 
     void advanceTo(long revision) {
-        AtomicLong reached = new AtomicLong(next());
+        AtomicLong reached = new AtomicLong(bumpOnce());
         try (ExecutorService writers = Executors.newVirtualThreadPerTaskExecutor()) {
             List<Future<?>> running = new ArrayList<>();
             for (int i = 0; i < CONCURRENCY; i++) {
                 running.add(writers.submit(() -> {
                     while (reached.get() < revision) {
-                        reached.accumulateAndGet(next(), Math::max);
+                        reached.accumulateAndGet(bumpOnce(), Math::max);
                     }
                 }));
             }
@@ -53,7 +53,7 @@ final class RevisionBump {
         }
     }
 
-    private long next() {
+    private long bumpOnce() {
         return members.write(KVGrpc.getPutMethod(), putRequest).getHeader().getRevision();
     }
 }

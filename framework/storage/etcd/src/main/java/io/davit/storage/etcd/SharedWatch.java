@@ -58,7 +58,7 @@ final class SharedWatch implements AutoCloseable {
     /** Held during delivery, so that events from two connections do not interleave. */
     private final Object deliveryLock = new Object();
 
-    private volatile @Nullable Connection current;
+    private volatile @Nullable Connection connection;
     private volatile long disconnectedAt = System.nanoTime();
     private volatile boolean closed;
 
@@ -96,7 +96,7 @@ final class SharedWatch implements AutoCloseable {
     }
 
     boolean isDisconnected() {
-        return current == null && System.nanoTime() - disconnectedAt > FAILOVER_TIMEOUT.toNanos();
+        return connection == null && System.nanoTime() - disconnectedAt > FAILOVER_TIMEOUT.toNanos();
     }
 
     /** Records an observed revision, which the watch must reach. */
@@ -134,7 +134,7 @@ final class SharedWatch implements AutoCloseable {
             }
             return;
         }
-        Connection now = current;
+        Connection now = connection;
         boolean late = System.nanoTime() - since > MAX_LAG.toNanos();
         // The next check is scheduled even if the code below fails.
         Duration next = nextBackoff(delay);
@@ -152,7 +152,7 @@ final class SharedWatch implements AutoCloseable {
                 Connection next = new Connection();
                 next.stream =
                         WatchStream.open(member, range.rangeStart(), range.rangeEnd(), watchProgress.revision(), next);
-                current = next;
+                connection = next;
             }
         }
     }
@@ -200,7 +200,7 @@ final class SharedWatch implements AutoCloseable {
     public void close() {
         closed = true;
         timer.shutdownNow();
-        Connection last = current;
+        Connection last = connection;
         if (last != null) {
             last.stream().close();
         }
@@ -222,11 +222,11 @@ final class SharedWatch implements AutoCloseable {
         @Override
         public void told(List<Event> events, long upTo) {
             synchronized (deliveryLock) {
-                if (current == this && upTo > watchProgress.revision()) {
+                if (connection == this && upTo > watchProgress.revision()) {
                     List<Event> newEvents = events.stream()
                             .filter(event -> event.getKv().getModRevision() > watchProgress.revision())
                             .toList();
-                    sink.onChanges(kv.changes(newEvents), upTo);
+                    sink.onChanges(kv.toChanges(newEvents), upTo);
                 }
             }
         }
@@ -234,11 +234,11 @@ final class SharedWatch implements AutoCloseable {
         @Override
         public void ended(StoreException cause) {
             synchronized (deliveryLock) {
-                if (current != this || closed) {
+                if (connection != this || closed) {
                     return;
                 }
                 disconnectedAt = System.nanoTime();
-                current = null;
+                connection = null;
             }
             stream().close();
             if (cause instanceof RevisionRefusedException) {

@@ -39,15 +39,15 @@ final class WatchProgress {
     }
 
     /** Waits until the revision has been delivered to the watches; returns false on timeout. */
-    boolean await(long desired, Duration timeout) {
-        if (deliveredRevision < desired) {
-            CompletableFuture<Void> arrival = waiters.computeIfAbsent(desired, unused -> new CompletableFuture<>());
-            if (deliveredRevision < desired) {
+    boolean await(long minRevision, Duration timeout) {
+        if (deliveredRevision < minRevision) {
+            CompletableFuture<Void> arrival = waiters.computeIfAbsent(minRevision, unused -> new CompletableFuture<>());
+            if (deliveredRevision < minRevision) {
                 arrival.copy()
                         .completeOnTimeout(null, timeout.toMillis(), TimeUnit.MILLISECONDS)
                         .join();
             }
         }
-        return deliveredRevision >= desired;
+        return deliveredRevision >= minRevision;
     }
 }

@@ -104,8 +104,8 @@ final class EtcdBench {
         return done.get() * 1e9 / (System.nanoTime() - start);
     }
 
-    private static void require(boolean so) {
-        if (!so) {
+    private static void require(boolean condition) {
+        if (!condition) {
             throw new IllegalStateException("etcd has answered otherwise than expected");
         }
     }

@@ -16,7 +16,7 @@ import org.junit.jupiter.api.AfterEach;
 @NeedsEtcd
 class EtcdStoreTest extends StoreContract {
 
-    private final List<LocalEtcd> started = new ArrayList<>();
+    private final List<LocalEtcd> runningServers = new ArrayList<>();
 
     @Override
     protected Store openEmpty() {
@@ -50,7 +50,7 @@ class EtcdStoreTest extends StoreContract {
     }
 
     private Store open(LocalEtcd etcd) {
-        started.add(etcd);
+        runningServers.add(etcd);
         return EtcdStore.open(
                 Members.at(List.of(etcd.url()), InsecureChannelCredentials.create()), new KeySpace("", "/registry/"));
     }
@@ -58,6 +58,6 @@ class EtcdStoreTest extends StoreContract {
     @AfterEach
     void stop() {
         store.close();
-        started.forEach(LocalEtcd::close);
+        runningServers.forEach(LocalEtcd::close);
     }
 }

@@ -255,7 +255,11 @@ class FailingEtcdTest {
                         String now =
                                 Optional.ofNullable(current).map(Client::text).orElse(ABSENT);
                         recordStep(
-                                key, new Step(startTime, System.nanoTime(), new Action.Conflicted(write.from(), now)));
+                                key,
+                                new Step(
+                                        startTime,
+                                        System.nanoTime(),
+                                        new Action.ConflictWithValue(write.expectedValue(), now)));
                     }
                 }
             } catch (UnknownOutcomeException e) {

@@ -33,33 +33,33 @@ public final class Linearizability {
         @Nullable
         String apply(String value);
 
-        record Read(String seen) implements Action {
+        record Read(String observedValue) implements Action {
             @Override
             public @Nullable String apply(String value) {
-                return value.equals(seen) ? value : null;
+                return value.equals(observedValue) ? value : null;
             }
         }
 
-        record Write(String from, String to) implements Action {
+        record Write(String expectedValue, String newValue) implements Action {
             @Override
             public @Nullable String apply(String value) {
-                return value.equals(from) ? to : null;
+                return value.equals(expectedValue) ? newValue : null;
             }
         }
 
         /** A write that was refused because of another value, which was not told. */
-        record Conflict(String from) implements Action {
+        record Conflict(String expectedValue) implements Action {
             @Override
             public @Nullable String apply(String value) {
-                return value.equals(from) ? null : value;
+                return value.equals(expectedValue) ? null : value;
             }
         }
 
         /** A write that was refused because of another value. */
-        record Conflicted(String from, String seen) implements Action {
+        record ConflictWithValue(String expectedValue, String observedValue) implements Action {
             @Override
             public @Nullable String apply(String value) {
-                return value.equals(seen) && !value.equals(from) ? value : null;
+                return value.equals(observedValue) && !value.equals(expectedValue) ? value : null;
             }
         }
     }

@@ -4,7 +4,7 @@ import static io.davit.storage.etcd.Linearizability.ABSENT;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.davit.storage.etcd.Linearizability.Action.Conflict;
-import io.davit.storage.etcd.Linearizability.Action.Conflicted;
+import io.davit.storage.etcd.Linearizability.Action.ConflictWithValue;
 import io.davit.storage.etcd.Linearizability.Action.Read;
 import io.davit.storage.etcd.Linearizability.Action.Write;
 import io.davit.storage.etcd.Linearizability.Step;
@@ -19,7 +19,7 @@ class LinearizabilityTest {
                         new Step(0, 10, new Write(ABSENT, "a")),
                         new Step(1, 9, new Read(ABSENT)),
                         new Step(2, 8, new Write("a", "b")),
-                        new Step(3, 7, new Conflicted("a", "b")),
+                        new Step(3, 7, new ConflictWithValue("a", "b")),
                         new Step(11, 12, new Read("b")))))
                 .isTrue();
     }

@@ -169,7 +169,7 @@ class SharedEtcdTest {
     }
 
     @Test
-    void rejectsNonObjectKeys() {
+    void rejectsKeysOutsideTheRegistryPrefix() {
         assertThatThrownBy(() -> store.compareAndSet("/elsewhere/a", 0, new byte[0]))
                 .isInstanceOf(StoreException.class)
                 .hasMessageContaining("/registry/");

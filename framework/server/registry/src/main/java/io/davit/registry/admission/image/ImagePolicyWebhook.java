@@ -53,10 +53,10 @@ public final class ImagePolicyWebhook implements AdmissionPlugin {
                 || !(part.isEmpty() || part.equals(EPHEMERAL_CONTAINERS))) {
             return;
         }
-        ImagePolicy.Verdict verdict =
-                policy.judge(spec(attributes, pod, part), attributes.deadline().remaining(TIMEOUT));
+        ImagePolicy.Verdict verdict = policy.judge(
+                imageReviewSpec(attributes, pod, part), attributes.deadline().remaining(TIMEOUT));
         // a client must not be able to trigger fail-open with a short timeout
-        attributes.deadline().check();
+        attributes.deadline().throwIfExpired();
         verdict.auditAnnotations()
                 .forEach((key, text) -> attributes.annotate().accept(AUDIT_ANNOTATION_PREFIX + key, text));
         if (!verdict.rejection().isEmpty()) {
@@ -64,7 +64,7 @@ public final class ImagePolicyWebhook implements AdmissionPlugin {
         }
     }
 
-    private static ObjectNode spec(Attributes attributes, ObjectNode pod, String part) {
+    private static ObjectNode imageReviewSpec(Attributes attributes, ObjectNode pod, String part) {
         ObjectNode spec = Json.object();
         ArrayNode containers = spec.putArray("containers");
         for (String list : part.isEmpty() ? List.of("containers", "initContainers") : List.of("ephemeralContainers")) {

@@ -16,7 +16,7 @@ final class AppArmor {
 
     private static final String FIELD = "appArmorProfile";
     private static final String ANNOTATION = "container.apparmor.security.beta.kubernetes.io/";
-    private static final Set<String> ALLOWED = Set.of("RuntimeDefault", "Localhost");
+    private static final Set<String> ALLOWED_TYPES = Set.of("RuntimeDefault", "Localhost");
 
     private AppArmor() {}
 
@@ -39,17 +39,17 @@ final class AppArmor {
 
     private static boolean isForbidden(JsonNode context) {
         JsonNode profile = context.path(FIELD);
-        return EvaluatedPod.isSet(profile) && !ALLOWED.contains(type(profile));
+        return EvaluatedPod.isSet(profile) && !ALLOWED_TYPES.contains(profileType(profile));
     }
 
     private static SortedSet<String> forbiddenTypes(EvaluatedPod pod) {
         SortedSet<String> types = new TreeSet<>();
-        pod.securityContexts(FIELD).forEach(profile -> types.add(type(profile)));
-        types.removeAll(ALLOWED);
+        pod.securityContexts(FIELD).forEach(profile -> types.add(profileType(profile)));
+        types.removeAll(ALLOWED_TYPES);
         return types;
     }
 
-    private static String type(JsonNode profile) {
+    private static String profileType(JsonNode profile) {
         return profile.path("type").asString("");
     }
 

@@ -38,8 +38,8 @@ final class Checks {
     private static final long LATEST_MINOR =
             ALL.stream().mapToLong(check -> check.rules().lastKey()).max().orElse(0);
 
-    private static final List<List<PodRule>> BASELINE = byVersion(Level.BASELINE);
-    private static final List<List<PodRule>> RESTRICTED = byVersion(Level.RESTRICTED);
+    private static final List<List<PodRule>> BASELINE = rulesByVersion(Level.BASELINE);
+    private static final List<List<PodRule>> RESTRICTED = rulesByVersion(Level.RESTRICTED);
 
     private Checks() {}
 
@@ -61,7 +61,7 @@ final class Checks {
         };
     }
 
-    private static List<List<PodRule>> byVersion(Level level) {
+    private static List<List<PodRule>> rulesByVersion(Level level) {
         return LongStream.rangeClosed(0, LATEST_MINOR)
                 .mapToObj(minor -> rules(level, minor))
                 .toList();

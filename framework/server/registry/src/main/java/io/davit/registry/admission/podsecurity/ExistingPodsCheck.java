@@ -60,7 +60,7 @@ public final class ExistingPodsCheck {
                 return checked;
             }
             ObjectNode pod = each.get();
-            String controller = controller(pod);
+            String controller = controllerOf(pod);
             if (controller.isEmpty() || controllers.add(controller)) {
                 check(pod);
                 checked++;
@@ -81,7 +81,7 @@ public final class ExistingPodsCheck {
         return checked;
     }
 
-    private static String controller(ObjectNode pod) {
+    private static String controllerOf(ObjectNode pod) {
         return pod.path("metadata")
                 .path("ownerReferences")
                 .valueStream()

@@ -13,7 +13,7 @@ public sealed interface LabelChange {
     record Refused(List<Cause> causes) implements LabelChange {}
 
     /** Existing pods may violate the new enforce level. */
-    record Tightened(LevelVersion enforce) implements LabelChange {}
+    record EnforcementTightened(LevelVersion enforce) implements LabelChange {}
 
     /** Evaluates the labels of a new namespace. */
     static LabelChange of(NamespacePolicy policy) {
@@ -25,9 +25,9 @@ public sealed interface LabelChange {
         if (!policy.errors().isEmpty() && !policy.errors().equals(old.errors())) {
             return new Refused(policy.errors());
         }
-        LevelVersion enforce = policy.enforce();
-        boolean relaxed = enforce.version().equals(old.enforce().version())
-                && !enforce.level().isStricterThan(old.enforce().level());
-        return relaxed || enforce.isPrivileged() ? new NoAction() : new Tightened(enforce);
+        LevelVersion enforce = policy.enforceLevel();
+        boolean relaxed = enforce.version().equals(old.enforceLevel().version())
+                && !enforce.level().isStricterThan(old.enforceLevel().level());
+        return relaxed || enforce.isPrivileged() ? new NoAction() : new EnforcementTightened(enforce);
     }
 }

@@ -11,22 +11,23 @@ import org.jspecify.annotations.Nullable;
  * The Pod Security policy in a namespace's labels. An invalid label makes enforce use the strictest level and latest
  * version, and makes audit and warn report nothing.
  *
- * @param enforce violations cause rejection
- * @param audit violations cause an audit annotation
- * @param warn violations cause a warning; defaults to at least {@code enforce}
+ * @param enforceLevel violations cause rejection
+ * @param auditLevel violations cause an audit annotation
+ * @param warnLevel violations cause a warning; defaults to at least {@code enforceLevel}
  * @param errors the invalid labels
  * @see <a
  *     href="https://kubernetes.io/docs/concepts/security/pod-security-admission/#pod-security-admission-labels-for-namespaces">Labels
  *     for namespaces</a>
  */
-public record NamespacePolicy(LevelVersion enforce, LevelVersion audit, LevelVersion warn, List<Cause> errors) {
+public record NamespacePolicy(
+        LevelVersion enforceLevel, LevelVersion auditLevel, LevelVersion warnLevel, List<Cause> errors) {
 
     /** The prefix of labels and audit annotations such as {@code enforce} and {@code audit-version}. */
-    public static final String PREFIX = "pod-security.kubernetes.io/";
+    public static final String LABEL_PREFIX = "pod-security.kubernetes.io/";
 
-    private static final String ENFORCE = PREFIX + "enforce";
-    private static final String AUDIT = PREFIX + "audit";
-    private static final String WARN = PREFIX + "warn";
+    private static final String ENFORCE = LABEL_PREFIX + "enforce";
+    private static final String AUDIT = LABEL_PREFIX + "audit";
+    private static final String WARN = LABEL_PREFIX + "warn";
     private static final String VERSION_SUFFIX = "-version";
 
     /** The default policy for unlabeled namespaces. */
@@ -41,13 +42,13 @@ public record NamespacePolicy(LevelVersion enforce, LevelVersion audit, LevelVer
      * @param defaults the defaults for missing labels
      */
     static NamespacePolicy of(Map<String, String> labels, NamespacePolicy defaults) {
-        if (labels.keySet().stream().noneMatch(label -> label.startsWith(PREFIX))) {
+        if (labels.keySet().stream().noneMatch(label -> label.startsWith(LABEL_PREFIX))) {
             return defaults;
         }
         FieldErrors errors = new FieldErrors();
-        LevelVersion enforce = read(labels, ENFORCE, defaults.enforce, Level.RESTRICTED, errors);
-        LevelVersion audit = read(labels, AUDIT, defaults.audit, Level.PRIVILEGED, errors);
-        LevelVersion warn = read(labels, WARN, defaults.warn, Level.PRIVILEGED, errors);
+        LevelVersion enforce = read(labels, ENFORCE, defaults.enforceLevel, Level.RESTRICTED, errors);
+        LevelVersion audit = read(labels, AUDIT, defaults.auditLevel, Level.PRIVILEGED, errors);
+        LevelVersion warn = read(labels, WARN, defaults.warnLevel, Level.PRIVILEGED, errors);
         String enforced = labels.get(ENFORCE);
         if (enforced != null
                 && Level.parse(enforced) != null
@@ -94,12 +95,12 @@ public record NamespacePolicy(LevelVersion enforce, LevelVersion audit, LevelVer
 
     /** Returns whether all modes allow every pod. */
     public boolean isFullyPrivileged() {
-        return errors.isEmpty() && enforce.isPrivileged() && neverWarnsOrAudits();
+        return errors.isEmpty() && enforceLevel.isPrivileged() && neverWarnsOrAudits();
     }
 
     /** Returns whether an admitted pod never causes a warning or an audit annotation. */
     public boolean neverWarnsOrAudits() {
-        return errors.isEmpty() && audit.isPrivileged() && warn.isPrivileged();
+        return errors.isEmpty() && auditLevel.isPrivileged() && warnLevel.isPrivileged();
     }
 
     /** Formats the label errors; empty if there are none. */

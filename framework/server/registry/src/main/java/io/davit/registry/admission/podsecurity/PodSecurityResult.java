@@ -22,9 +22,9 @@ public record PodSecurityResult(String rejection, String warning, Map<String, St
     /** Evaluates a pod, which may be rejected or cause a warning. */
     public static PodSecurityResult ofPod(NamespacePolicy policy, EvaluatedPod pod) {
         Evaluation trial = new Evaluation(policy, pod);
-        String violations = trial.violations(policy.enforce());
+        String violations = trial.violations(policy.enforceLevel());
         Map<String, String> notes = trial.auditAnnotations();
-        notes.put(ENFORCE_POLICY_ANNOTATION, policy.enforce().toString());
+        notes.put(ENFORCE_POLICY_ANNOTATION, policy.enforceLevel().toString());
         return violations.isEmpty()
                 ? new PodSecurityResult("", trial.warning(), notes)
                 : new PodSecurityResult("violates PodSecurity " + violations, "", notes);
@@ -44,7 +44,7 @@ public record PodSecurityResult(String rejection, String warning, Map<String, St
         }
 
         String warning() {
-            return wouldViolateMessage(policy.warn());
+            return wouldViolateMessage(policy.warnLevel());
         }
 
         Map<String, String> auditAnnotations() {
@@ -52,7 +52,7 @@ public record PodSecurityResult(String rejection, String warning, Map<String, St
             if (!policy.errors().isEmpty()) {
                 notes.put("error", "Failed to parse policy: " + policy.problems());
             }
-            String violations = wouldViolateMessage(policy.audit());
+            String violations = wouldViolateMessage(policy.auditLevel());
             if (!violations.isEmpty()) {
                 notes.put("audit-violations", violations);
             }

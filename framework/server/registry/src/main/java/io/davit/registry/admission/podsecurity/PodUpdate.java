@@ -12,7 +12,8 @@ public final class PodUpdate {
     public static boolean isSignificant(EvaluatedPod pod, EvaluatedPod old) {
         return imagesDiffer(pod, old, "initContainers")
                 || imagesDiffer(pod, old, "containers")
-                || adds(pod.spec().path("ephemeralContainers"), old.spec().path("ephemeralContainers"));
+                || hasNewOrChangedImage(
+                        pod.spec().path("ephemeralContainers"), old.spec().path("ephemeralContainers"));
     }
 
     private static boolean imagesDiffer(EvaluatedPod pod, EvaluatedPod old, String field) {
@@ -23,7 +24,7 @@ public final class PodUpdate {
         return containers.valueStream().map(PodUpdate::image).toList();
     }
 
-    private static boolean adds(JsonNode containers, JsonNode old) {
+    private static boolean hasNewOrChangedImage(JsonNode containers, JsonNode old) {
         return containers
                 .valueStream()
                 .anyMatch(container -> old.valueStream()

@@ -12,14 +12,14 @@ import tools.jackson.databind.JsonNode;
 final class SeLinux {
 
     static final Check CHECK = Check.baseline("seLinuxOptions")
-            .since(0, allowing("container_t", "container_init_t", "container_kvm_t"))
-            .since(31, allowing("container_t", "container_init_t", "container_kvm_t", "container_engine_t"));
+            .since(0, ruleAllowingTypes("container_t", "container_init_t", "container_kvm_t"))
+            .since(31, ruleAllowingTypes("container_t", "container_init_t", "container_kvm_t", "container_engine_t"));
 
     private static final String FIELD = "seLinuxOptions";
 
     private SeLinux() {}
 
-    private static PodRule allowing(String... types) {
+    private static PodRule ruleAllowingTypes(String... types) {
         Set<String> allowed = Set.of(types);
         return pod -> check(pod, allowed);
     }
@@ -32,13 +32,13 @@ final class SeLinux {
             return null;
         }
         List<String> problems = new ArrayList<>();
-        SortedSet<String> types = new TreeSet<>(values(pod, "type"));
+        SortedSet<String> types = new TreeSet<>(optionValues(pod, "type"));
         types.removeAll(allowed);
         if (!types.isEmpty()) {
             problems.add(ViolationText.formatNames("type", types));
         }
         for (String field : List.of("user", "role")) {
-            if (!values(pod, field).isEmpty()) {
+            if (!optionValues(pod, field).isEmpty()) {
                 problems.add(field + " may not be set");
             }
         }
@@ -50,21 +50,21 @@ final class SeLinux {
 
     private static boolean isForbidden(JsonNode context, Set<String> allowed) {
         JsonNode options = context.path(FIELD);
-        String type = text(options, "type");
+        String type = stringField(options, "type");
         return !type.isEmpty() && !allowed.contains(type)
-                || !text(options, "user").isEmpty()
-                || !text(options, "role").isEmpty();
+                || !stringField(options, "user").isEmpty()
+                || !stringField(options, "role").isEmpty();
     }
 
     /** Returns all values of a field in the pod. */
-    private static List<String> values(EvaluatedPod pod, String field) {
+    private static List<String> optionValues(EvaluatedPod pod, String field) {
         return pod.securityContexts(FIELD).stream()
-                .map(options -> text(options, field))
+                .map(options -> stringField(options, field))
                 .filter(text -> !text.isEmpty())
                 .toList();
     }
 
-    private static String text(JsonNode options, String field) {
+    private static String stringField(JsonNode options, String field) {
         return options.path(field).asString("");
     }
 }

@@ -20,7 +20,7 @@ final class Seccomp {
             .since(25, ((PodRule) Seccomp::check).notOnWindows());
 
     private static final String FIELD = "seccompProfile";
-    private static final Set<String> ALLOWED = Set.of("RuntimeDefault", "Localhost");
+    private static final Set<String> ALLOWED_TYPES = Set.of("RuntimeDefault", "Localhost");
 
     private Seccomp() {}
 
@@ -31,8 +31,8 @@ final class Seccomp {
             return null;
         }
         SortedSet<String> types = new TreeSet<>();
-        pod.securityContexts(FIELD).forEach(profile -> types.add(type(profile)));
-        types.removeAll(ALLOWED);
+        pod.securityContexts(FIELD).forEach(profile -> types.add(profileType(profile)));
+        types.removeAll(ALLOWED_TYPES);
         return new Violation(
                 FIELD,
                 ViolationText.joinWithAnd(setters) + " must not set securityContext.seccompProfile.type to "
@@ -58,10 +58,10 @@ final class Seccomp {
     }
 
     private static boolean isForbidden(JsonNode context) {
-        return isSet(context) && !ALLOWED.contains(type(context.path(FIELD)));
+        return isSet(context) && !ALLOWED_TYPES.contains(profileType(context.path(FIELD)));
     }
 
-    private static String type(JsonNode profile) {
+    private static String profileType(JsonNode profile) {
         return profile.path("type").asString("");
     }
 }

@@ -8,25 +8,25 @@ import org.jspecify.annotations.Nullable;
 /** Allows only safe sysctls, which affect nothing outside the pod. */
 final class Sysctls {
 
-    static final Check CHECK = check();
+    static final Check CHECK = createCheck();
 
     private Sysctls() {}
 
-    private static Check check() {
+    private static Check createCheck() {
         Set<String> allowed = Set.of(
                 "kernel.shm_rmid_forced",
                 "net.ipv4.ip_local_port_range",
                 "net.ipv4.tcp_syncookies",
                 "net.ipv4.ping_group_range",
                 "net.ipv4.ip_unprivileged_port_start");
-        Set<String> from27 = with(allowed, "net.ipv4.ip_local_reserved_ports");
-        Set<String> from29 = with(
+        Set<String> from27 = union(allowed, "net.ipv4.ip_local_reserved_ports");
+        Set<String> from29 = union(
                 from27,
                 "net.ipv4.tcp_keepalive_time",
                 "net.ipv4.tcp_fin_timeout",
                 "net.ipv4.tcp_keepalive_intvl",
                 "net.ipv4.tcp_keepalive_probes");
-        Set<String> from32 = with(from29, "net.ipv4.tcp_rmem", "net.ipv4.tcp_wmem");
+        Set<String> from32 = union(from29, "net.ipv4.tcp_rmem", "net.ipv4.tcp_wmem");
         return Check.baseline("sysctls")
                 .since(0, pod -> check(pod, allowed))
                 .since(27, pod -> check(pod, from27))
@@ -34,7 +34,7 @@ final class Sysctls {
                 .since(32, pod -> check(pod, from32));
     }
 
-    private static Set<String> with(Set<String> allowed, String... more) {
+    private static Set<String> union(Set<String> allowed, String... more) {
         Set<String> all = new HashSet<>(allowed);
         all.addAll(List.of(more));
         return Set.copyOf(all);

@@ -13,7 +13,7 @@ final class VolumeTypes {
             .overriding(HostPathVolumes.CHECK.id())
             .since(0, VolumeTypes::check);
 
-    private static final List<String> ALLOWED = List.of(
+    private static final List<String> ALLOWED_TYPES = List.of(
             "configMap",
             "csi",
             "downwardAPI",
@@ -54,13 +54,13 @@ final class VolumeTypes {
         List<JsonNode> bad = pod.spec()
                 .path("volumes")
                 .valueStream()
-                .filter(volume -> ALLOWED.stream().noneMatch(type -> EvaluatedPod.isSet(volume.path(type))))
+                .filter(volume -> ALLOWED_TYPES.stream().noneMatch(type -> EvaluatedPod.isSet(volume.path(type))))
                 .toList();
         if (bad.isEmpty()) {
             return null;
         }
         SortedSet<String> types = new TreeSet<>();
-        bad.forEach(volume -> types.add(type(volume)));
+        bad.forEach(volume -> types.add(typeOf(volume)));
         return new Violation(
                 "restricted volume types",
                 ViolationText.formatNames(
@@ -69,7 +69,7 @@ final class VolumeTypes {
                         + ViolationText.formatNames("restricted volume type", types));
     }
 
-    private static String type(JsonNode volume) {
+    private static String typeOf(JsonNode volume) {
         return KNOWN_TYPES.stream()
                 .filter(type -> EvaluatedPod.isSet(volume.path(type)))
                 .findFirst()

@@ -76,7 +76,7 @@ public final class ResourceQuotaAdmission implements AdmissionPlugin {
         for (Quota quota : existing) {
             if (quota.appliesTo(quotaEvaluator, object)) {
                 checkConstraints(attributes, quota, quotaEvaluator, object);
-                ResourceList delta = delta(attributes, quota, quotaEvaluator, object)
+                ResourceList delta = usageDelta(attributes, quota, quotaEvaluator, object)
                         .mask(quota.hard().names());
                 if (!delta.isEmpty()) {
                     rejectIfExceeded(attributes, quota, delta);
@@ -111,7 +111,7 @@ public final class ResourceQuotaAdmission implements AdmissionPlugin {
      * Returns the usage that the request adds. An update adds only its increase, unless the object newly matches the
      * quota.
      */
-    private static ResourceList delta(
+    private static ResourceList usageDelta(
             Attributes attributes, Quota quota, QuotaEvaluator quotaEvaluator, ObjectNode object) {
         ResourceList usage = quotaEvaluator.usage(object);
         ObjectNode old = attributes.old();
@@ -122,7 +122,7 @@ public final class ResourceQuotaAdmission implements AdmissionPlugin {
     }
 
     private static void rejectIfExceeded(Attributes attributes, Quota quota, ResourceList delta) {
-        Set<String> exceeded = quota.exceededBy(delta);
+        Set<String> exceeded = quota.resourcesExceededBy(delta);
         if (!exceeded.isEmpty() && !attributes.target().subresource().equals("status")) {
             throw attributes.forbidden("exceeded quota: " + quota.name()
                     + ", requested: " + delta.mask(exceeded)
@@ -132,11 +132,11 @@ public final class ResourceQuotaAdmission implements AdmissionPlugin {
     }
 
     /** Charges all quotas or none, since a concurrent request may exhaust one of them. */
-    private void charge(Attributes attributes, List<Charge> due) {
+    private void charge(Attributes attributes, List<Charge> charges) {
         List<Charge> created = new ArrayList<>();
         try {
-            for (Charge charge : due) {
-                if (write(attributes, charge.quota, now -> {
+            for (Charge charge : charges) {
+                if (writeUsage(attributes, charge.quota, now -> {
                     rejectIfExceeded(attributes, Quota.of(now), charge.delta);
                     return Quota.of(now).used().plus(charge.delta);
                 })) {
@@ -150,11 +150,11 @@ public final class ResourceQuotaAdmission implements AdmissionPlugin {
     }
 
     private void refund(Attributes attributes, Charge charge) {
-        write(attributes, charge.quota, now -> Quota.of(now).used().minus(charge.delta));
+        writeUsage(attributes, charge.quota, now -> Quota.of(now).used().minus(charge.delta));
     }
 
     /** Returns false if the quota was just deleted, in which case it no longer applies. */
-    private boolean write(Attributes attributes, String quota, QuotaStatusWriter.UsageUpdater used) {
+    private boolean writeUsage(Attributes attributes, String quota, QuotaStatusWriter.UsageUpdater used) {
         try {
             statusWriter.write(attributes.target().namespace(), quota, used);
             return true;

@@ -69,38 +69,41 @@ public final class NodeAuthorizer implements Authorizer {
     }
 
     /** Returns why the node is denied an action that its role allows; empty if it is allowed. */
-    private String denialReason(String node, Action.OnResource on) {
+    private String denialReason(String node, Action.OnResource action) {
         NodePods pods = new NodePods(catalog, node);
-        return switch (on.group() + "/" + on.resource()) {
+        return switch (action.group() + "/" + action.resource()) {
             case "/secrets", "/configmaps", "/persistentvolumeclaims" ->
-                on.name().isEmpty()
+                action.name().isEmpty()
                         ? "No Object name found"
                         : denyUnlessRelated(
-                                node, pods.references(new PodDependency(on.resource(), on.namespace(), on.name())));
+                                node,
+                                pods.references(
+                                        new PodDependency(action.resource(), action.namespace(), action.name())));
             case "/serviceaccounts" ->
-                denyUnlessRelated(node, pods.references(new PodDependency(on.resource(), on.namespace(), on.name())));
-            case "/persistentvolumes" -> denyUnlessRelated(node, pods.usesVolume(on.name()));
-            case "storage.k8s.io/volumeattachments" -> denyUnlessRelated(node, isAttachedTo(node, on.name()));
-            case "/pods" -> READ_VERBS.contains(on.verb()) ? readDenialReason(node, pods, on) : "";
+                denyUnlessRelated(
+                        node, pods.references(new PodDependency(action.resource(), action.namespace(), action.name())));
+            case "/persistentvolumes" -> denyUnlessRelated(node, pods.usesVolume(action.name()));
+            case "storage.k8s.io/volumeattachments" -> denyUnlessRelated(node, isAttachedTo(node, action.name()));
+            case "/pods" -> READ_VERBS.contains(action.verb()) ? readDenialReason(node, pods, action) : "";
             case "/nodes" ->
-                READ_VERBS.contains(on.verb()) && !on.name().equals(node)
-                        ? "node " + Json.quote(node) + " cannot read " + Json.quote(on.name())
+                READ_VERBS.contains(action.verb()) && !action.name().equals(node)
+                        ? "node " + Json.quote(node) + " cannot read " + Json.quote(action.name())
                                 + ", only its own Node object"
                         : "";
             case "storage.k8s.io/csinodes" ->
-                on.name().equals(node) || on.name().isEmpty()
+                action.name().equals(node) || action.name().isEmpty()
                         ? ""
                         : "can only access CSINode with the same name as the requesting node";
-            case "coordination.k8s.io/leases" -> leaseDenialReason(node, on);
+            case "coordination.k8s.io/leases" -> leaseDenialReason(node, action);
             default -> "";
         };
     }
 
-    private static String readDenialReason(String node, NodePods pods, Action.OnResource on) {
-        if (on.verb().equals("get")) {
-            return denyUnlessRelated(node, pods.contains(on.namespace(), on.name()));
+    private static String readDenialReason(String node, NodePods pods, Action.OnResource action) {
+        if (action.verb().equals("get")) {
+            return denyUnlessRelated(node, pods.contains(action.namespace(), action.name()));
         }
-        return selectsNode(on.fieldSelector(), node)
+        return selectsNode(action.fieldSelector(), node)
                 ? ""
                 : "can only list/watch pods with spec.nodeName field selector";
     }
@@ -115,11 +118,11 @@ public final class NodeAuthorizer implements Authorizer {
         }
     }
 
-    private static String leaseDenialReason(String node, Action.OnResource on) {
-        if (!on.namespace().equals(NODE_LEASE_NAMESPACE)) {
+    private static String leaseDenialReason(String node, Action.OnResource action) {
+        if (!action.namespace().equals(NODE_LEASE_NAMESPACE)) {
             return "can only access leases in the " + Json.quote(NODE_LEASE_NAMESPACE) + " system namespace";
         }
-        return on.name().equals(node) || on.verb().equals("create")
+        return action.name().equals(node) || action.verb().equals("create")
                 ? ""
                 : "can only access node lease with the same name as the requesting node";
     }

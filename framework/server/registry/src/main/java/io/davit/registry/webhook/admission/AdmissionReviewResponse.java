@@ -48,12 +48,12 @@ record AdmissionReviewResponse(AdmissionWebhook webhook, JsonNode response) {
             AdmissionWebhook webhook,
             Duration timeout,
             PolicyRequest request,
-            MatchedVersion as,
+            MatchedVersion matchedVersion,
             boolean mutating) {
         String uid = UUID.randomUUID().toString();
-        String version = GROUP + webhook.version();
+        String version = GROUP + webhook.reviewVersion();
         ObjectNode query = Json.object().put("kind", KIND).put("apiVersion", version);
-        query.set("request", WebhookMatch.admissionRequest(request, as, uid));
+        query.set("request", WebhookMatch.admissionRequest(request, matchedVersion, uid));
         ObjectNode response;
         try {
             response = client.call(webhook.endpoint(), query, timeout);
@@ -143,24 +143,24 @@ record AdmissionReviewResponse(AdmissionWebhook webhook, JsonNode response) {
                         .orElse(Reason.UNKNOWN),
                 Math.max(MIN_ERROR_CODE, status.path("code").asInt(0)),
                 explanation.isEmpty() ? user + " without explanation" : user + ": " + explanation,
-                details(status.path("details")));
+                readDetails(status.path("details")));
     }
 
-    private static Details details(JsonNode details) {
+    private static Details readDetails(JsonNode details) {
         if (!details.isObject()) {
             return Details.NONE;
         }
         List<Cause> causes = new ArrayList<>();
         details.path("causes")
-                .forEach(cause ->
-                        causes.add(new Cause(text(cause, "reason"), text(cause, "message"), text(cause, "field"))));
-        return Details.of(text(details, "name"), text(details, "group"), text(details, "kind"))
-                .withUid(text(details, "uid"))
+                .forEach(cause -> causes.add(new Cause(
+                        stringField(cause, "reason"), stringField(cause, "message"), stringField(cause, "field"))));
+        return Details.of(stringField(details, "name"), stringField(details, "group"), stringField(details, "kind"))
+                .withUid(stringField(details, "uid"))
                 .withCauses(causes)
                 .withRetryAfter(details.path("retryAfterSeconds").asInt(0));
     }
 
-    private static String text(JsonNode object, String field) {
+    private static String stringField(JsonNode object, String field) {
         return object.path(field).asString("");
     }
 }

@@ -11,17 +11,17 @@ import tools.jackson.databind.JsonNode;
  *
  * @param ignoresFailures whether the failure policy is {@code Ignore}
  * @param reinvokeIfNeeded whether the reinvocation policy is {@code IfNeeded}
- * @param version the AdmissionReview version that it accepts
+ * @param reviewVersion the AdmissionReview version that it accepts
  */
 record AdmissionWebhook(
-        String configuration,
+        String configurationName,
         String name,
         WebhookEndpoint endpoint,
         WebhookMatch match,
         boolean ignoresFailures,
         boolean reinvokeIfNeeded,
         Duration timeout,
-        String version) {
+        String reviewVersion) {
 
     private static final List<String> REVIEW_VERSIONS = List.of("v1", "v1beta1");
     private static final int DEFAULT_TIMEOUT_SECONDS = 10;

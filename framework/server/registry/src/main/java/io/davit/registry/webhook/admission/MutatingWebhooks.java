@@ -6,7 +6,7 @@ import io.davit.rbac.Authorizer;
 import io.davit.registry.admission.AdmissionPlugin;
 import io.davit.registry.admission.Attributes;
 import io.davit.registry.admission.PluginReinvocationState;
-import io.davit.registry.policy.AdmittedRequest;
+import io.davit.registry.policy.VersionedAdmissionRequest;
 import io.davit.registry.resource.Catalog;
 import io.davit.registry.webhook.WebhookCallException;
 import io.davit.registry.webhook.WebhookClient;
@@ -50,13 +50,13 @@ public final class MutatingWebhooks implements AdmissionPlugin {
         if (webhooks.isEmpty() || !WebhookInvocation.isSubjectToWebhooks(attributes)) {
             return;
         }
-        AdmittedRequest request = new AdmittedRequest(attributes, catalog, authorizer);
+        VersionedAdmissionRequest request = new VersionedAdmissionRequest(attributes, catalog, authorizer);
         ReinvocationState memory =
                 attributes.reinvocation().pluginState(ReinvocationState.class, ReinvocationState::new);
         memory.beginPass(attributes);
         for (int i = 0; i < webhooks.size(); i++) {
             AdmissionWebhook webhook = webhooks.get(i);
-            InvocationKey call = new InvocationKey(webhook.configuration(), webhook.name());
+            InvocationKey call = new InvocationKey(webhook.configurationName(), webhook.name());
             if (attributes.reinvocation().isReinvocation() && !memory.shouldReinvoke(call)) {
                 continue;
             }
@@ -72,7 +72,8 @@ public final class MutatingWebhooks implements AdmissionPlugin {
         memory.endPass(attributes);
     }
 
-    private boolean callAndAudit(WebhookInvocation invocation, Attributes attributes, AdmittedRequest request) {
+    private boolean callAndAudit(
+            WebhookInvocation invocation, Attributes attributes, VersionedAdmissionRequest request) {
         boolean changed = false;
         try {
             changed = call(invocation, attributes, request);
@@ -82,7 +83,7 @@ public final class MutatingWebhooks implements AdmissionPlugin {
         }
     }
 
-    private boolean call(WebhookInvocation invocation, Attributes attributes, AdmittedRequest request) {
+    private boolean call(WebhookInvocation invocation, Attributes attributes, VersionedAdmissionRequest request) {
         AdmissionReviewResponse review = invocation.call(client, attributes, request, true);
         ArrayNode patch = patch(invocation, attributes, review);
         ObjectNode before = request.object(invocation.matchedVersion());
@@ -91,7 +92,7 @@ public final class MutatingWebhooks implements AdmissionPlugin {
         }
         ObjectNode patched = applyPatch(before, patch);
         WebhookAuditAnnotations.recordPatch(attributes, invocation, patch);
-        request.replace(
+        request.replaceObject(
                 invocation.matchedVersion(),
                 request.decode(invocation.matchedVersion(), patched).object());
         return !before.equals(Objects.requireNonNull(request.object(invocation.matchedVersion())));

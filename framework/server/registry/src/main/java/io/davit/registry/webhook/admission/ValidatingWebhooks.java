@@ -4,7 +4,7 @@ import io.davit.model.error.ApiException;
 import io.davit.rbac.Authorizer;
 import io.davit.registry.admission.AdmissionPlugin;
 import io.davit.registry.admission.Attributes;
-import io.davit.registry.policy.AdmittedRequest;
+import io.davit.registry.policy.VersionedAdmissionRequest;
 import io.davit.registry.resource.Catalog;
 import io.davit.registry.webhook.WebhookClient;
 import io.davit.registry.webhook.WebhookClientFactory;
@@ -50,7 +50,7 @@ public final class ValidatingWebhooks implements AdmissionPlugin {
         if (webhooks.isEmpty() || !WebhookInvocation.isSubjectToWebhooks(attributes)) {
             return;
         }
-        AdmittedRequest request = new AdmittedRequest(attributes, catalog, authorizer);
+        VersionedAdmissionRequest request = new VersionedAdmissionRequest(attributes, catalog, authorizer);
         List<WebhookInvocation> interceptions = new ArrayList<>();
         for (int i = 0; i < webhooks.size(); i++) {
             WebhookInvocation invocation = WebhookInvocation.of(webhooks.get(i), i, attributes, request);
@@ -69,7 +69,8 @@ public final class ValidatingWebhooks implements AdmissionPlugin {
     }
 
     /** Calls all webhooks and throws the first denial. */
-    private void callAll(List<WebhookInvocation> interceptions, Attributes attributes, AdmittedRequest request) {
+    private void callAll(
+            List<WebhookInvocation> interceptions, Attributes attributes, VersionedAdmissionRequest request) {
         List<CompletableFuture<Void>> responses = interceptions.stream()
                 .map(each -> CompletableFuture.runAsync(() -> each.call(client, attributes, request, false), EXECUTOR))
                 .toList();

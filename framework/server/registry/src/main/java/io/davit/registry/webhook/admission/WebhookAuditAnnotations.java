@@ -23,11 +23,11 @@ final class WebhookAuditAnnotations {
 
     /** Records a call to a mutating webhook, and whether it changed the object. */
     static void recordCall(Attributes attributes, WebhookInvocation call, boolean changed) {
-        annotate(attributes, MUTATION_PREFIX, call, of(call).put("mutated", changed));
+        annotate(attributes, MUTATION_PREFIX, call, newAnnotation(call).put("mutated", changed));
     }
 
     static void recordPatch(Attributes attributes, WebhookInvocation call, ArrayNode patch) {
-        ObjectNode annotation = of(call);
+        ObjectNode annotation = newAnnotation(call);
         annotation.set("patch", patch);
         annotate(attributes, PATCH_PREFIX, call, annotation.put("patchType", "JSONPatch"));
     }
@@ -38,9 +38,9 @@ final class WebhookAuditAnnotations {
         attributes.annotate().accept(key, call.webhook().name());
     }
 
-    private static ObjectNode of(WebhookInvocation call) {
+    private static ObjectNode newAnnotation(WebhookInvocation call) {
         return Json.object()
-                .put("configuration", call.webhook().configuration())
+                .put("configuration", call.webhook().configurationName())
                 .put("webhook", call.webhook().name());
     }
 

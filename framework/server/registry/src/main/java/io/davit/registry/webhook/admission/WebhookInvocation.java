@@ -6,7 +6,7 @@ import io.davit.policy.MatchConditionResult;
 import io.davit.policy.MatchedVersion;
 import io.davit.registry.admission.Attributes;
 import io.davit.registry.metrics.Metrics;
-import io.davit.registry.policy.AdmittedRequest;
+import io.davit.registry.policy.VersionedAdmissionRequest;
 import io.davit.registry.webhook.WebhookCallException;
 import io.davit.registry.webhook.WebhookClient;
 import org.jspecify.annotations.Nullable;
@@ -30,8 +30,8 @@ record WebhookInvocation(AdmissionWebhook webhook, MatchedVersion matchedVersion
      * @throws ApiException if matching fails and the failure policy is {@code Fail}
      */
     static @Nullable WebhookInvocation of(
-            AdmissionWebhook webhook, int index, Attributes attributes, AdmittedRequest request) {
-        MatchedVersion matchedVersion = webhook.match().of(request);
+            AdmissionWebhook webhook, int index, Attributes attributes, VersionedAdmissionRequest request) {
+        MatchedVersion matchedVersion = webhook.match().match(request);
         if (matchedVersion == null) {
             return null;
         }
@@ -55,7 +55,7 @@ record WebhookInvocation(AdmissionWebhook webhook, MatchedVersion matchedVersion
      */
     @Nullable
     AdmissionReviewResponse call(
-            WebhookClient client, Attributes attributes, AdmittedRequest request, boolean mutating) {
+            WebhookClient client, Attributes attributes, VersionedAdmissionRequest request, boolean mutating) {
         long startTime = System.nanoTime();
         String rejected = "true";
         try {
@@ -66,12 +66,12 @@ record WebhookInvocation(AdmissionWebhook webhook, MatchedVersion matchedVersion
             Metrics.ADMISSION_WEBHOOK_DURATION
                     .withLabels(
                             webhook.name(), attributes.operation().name(), rejected, mutating ? "admit" : "validating")
-                    .add(System.nanoTime() - startTime);
+                    .observe(System.nanoTime() - startTime);
         }
     }
 
     private @Nullable AdmissionReviewResponse send(
-            WebhookClient client, Attributes attributes, AdmittedRequest request, boolean mutating) {
+            WebhookClient client, Attributes attributes, VersionedAdmissionRequest request, boolean mutating) {
         AdmissionReviewResponse review;
         try {
             review = AdmissionReviewResponse.call(
@@ -102,7 +102,7 @@ record WebhookInvocation(AdmissionWebhook webhook, MatchedVersion matchedVersion
     /** Applies the failure policy. The client has already logged the failure. */
     @Nullable
     AdmissionReviewResponse applyFailurePolicy(WebhookCallException failure, Attributes attributes, boolean mutating) {
-        attributes.deadline().check();
+        attributes.deadline().throwIfExpired();
         if (!webhook.ignoresFailures()) {
             throw ApiException.internal(
                     "failed calling webhook " + Json.quote(webhook.name()) + ": " + failure.message());

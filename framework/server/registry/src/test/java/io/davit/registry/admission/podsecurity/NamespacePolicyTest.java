@@ -28,9 +28,9 @@ class NamespacePolicyTest {
             """)
     void isReadFromLabels(String labels, String enforce, String audit, String warn) {
         NamespacePolicy policy = NamespacePolicy.of(labels(labels));
-        assertThat(policy.enforce()).hasToString(enforce);
-        assertThat(policy.audit()).hasToString(audit);
-        assertThat(policy.warn()).hasToString(warn);
+        assertThat(policy.enforceLevel()).hasToString(enforce);
+        assertThat(policy.auditLevel()).hasToString(audit);
+        assertThat(policy.warnLevel()).hasToString(warn);
     }
 
     @ParameterizedTest
@@ -101,7 +101,7 @@ class NamespacePolicyTest {
     void checksExistingPodsWhenEnforcementTightens(String before, String after, String checked) {
         LabelChange change = LabelChange.of(policy(after), policy(before));
         assertThat(
-                        change instanceof LabelChange.Tightened tightened
+                        change instanceof LabelChange.EnforcementTightened tightened
                                 ? tightened.enforce().toString()
                                 : "")
                 .isEqualTo(checked);
@@ -123,7 +123,7 @@ class NamespacePolicyTest {
         Map<String, String> labels = new LinkedHashMap<>();
         for (String each : text.isEmpty() ? new String[0] : text.split(",", -1)) {
             int equals = each.indexOf('=');
-            labels.put(NamespacePolicy.PREFIX + each.substring(0, equals), each.substring(equals + 1));
+            labels.put(NamespacePolicy.LABEL_PREFIX + each.substring(0, equals), each.substring(equals + 1));
         }
         return labels;
     }

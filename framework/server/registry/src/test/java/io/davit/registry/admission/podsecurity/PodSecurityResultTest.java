@@ -86,7 +86,7 @@ class PodSecurityResultTest {
     }
 
     private static NamespacePolicy policy(String mode, String level) {
-        return NamespacePolicy.of(Map.of(NamespacePolicy.PREFIX + mode, level));
+        return NamespacePolicy.of(Map.of(NamespacePolicy.LABEL_PREFIX + mode, level));
     }
 
     private static EvaluatedPod pod(String spec) {

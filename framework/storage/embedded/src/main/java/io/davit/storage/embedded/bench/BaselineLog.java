@@ -14,14 +14,14 @@ final class BaselineLog implements AutoCloseable {
     private static final int BUFFER_SIZE = 1 << 20;
 
     private final ReentrantLock lock = new ReentrantLock();
-    private final Condition forced = lock.newCondition();
+    private final Condition syncCompleted = lock.newCondition();
     private final FileChannel file;
     private final long size;
     private ByteBuffer activeBuffer = ByteBuffer.allocateDirect(BUFFER_SIZE);
     private ByteBuffer flushingBuffer = ByteBuffer.allocateDirect(BUFFER_SIZE);
-    private long appended;
-    private long durable;
-    private boolean busy;
+    private long appendedSequence;
+    private long durableSequence;
+    private boolean syncing;
 
     private BaselineLog(FileChannel file, long size) {
         this.file = file;
@@ -49,10 +49,10 @@ final class BaselineLog implements AutoCloseable {
         lock.lock();
         try {
             activeBuffer.put(record);
-            long sequence = ++appended;
-            while (durable < sequence) {
-                if (busy) {
-                    forced.awaitUninterruptibly();
+            long sequence = ++appendedSequence;
+            while (durableSequence < sequence) {
+                if (syncing) {
+                    syncCompleted.awaitUninterruptibly();
                 } else {
                     force();
                 }
@@ -66,8 +66,8 @@ final class BaselineLog implements AutoCloseable {
         ByteBuffer batch = activeBuffer;
         activeBuffer = flushingBuffer;
         flushingBuffer = batch;
-        long upTo = appended;
-        busy = true;
+        long upTo = appendedSequence;
+        syncing = true;
         lock.unlock();
         try {
             batch.flip();
@@ -81,9 +81,9 @@ final class BaselineLog implements AutoCloseable {
             file.force(false);
         } finally {
             lock.lock();
-            busy = false;
-            durable = upTo;
-            forced.signalAll();
+            syncing = false;
+            durableSequence = upTo;
+            syncCompleted.signalAll();
         }
     }
 

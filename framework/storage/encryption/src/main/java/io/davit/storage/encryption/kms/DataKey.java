@@ -25,11 +25,11 @@ record DataKey(SecretKey key, boolean isSeed) {
         return random;
     }
 
-    static DataKey of(byte[] key, boolean derives) throws GeneralSecurityException {
+    static DataKey of(byte[] key, boolean isSeed) throws GeneralSecurityException {
         if (key.length < LENGTH) {
             throw new GeneralSecurityException("the plugin returned a key of " + key.length + " bytes");
         }
-        return new DataKey(new SecretKeySpec(key, derives ? "Generic" : "AES"), derives);
+        return new DataKey(new SecretKeySpec(key, isSeed ? "Generic" : "AES"), isSeed);
     }
 
     byte[] encrypt(byte[] associatedData, byte[] value) throws GeneralSecurityException {

@@ -38,7 +38,7 @@ final class KmsPluginClient implements AutoCloseable {
     KmsPluginClient(Path socket, Duration timeout) {
         this.socket = socket;
         this.timeout = timeout;
-        this.channel = GrpcChannels.local(UnixDomainSocketAddress.of(socket));
+        this.channel = GrpcChannels.openLocal(UnixDomainSocketAddress.of(socket));
     }
 
     /** Returns the ID of the plugin's current key. */
@@ -81,7 +81,7 @@ final class KmsPluginClient implements AutoCloseable {
             throw new GeneralSecurityException("no KMS plugin is listening at " + socket + ": start it");
         }
         try {
-            var method = GrpcCalls.method(SERVICE + "/" + name, request, responseType);
+            var method = GrpcCalls.methodDescriptor(SERVICE + "/" + name, request, responseType);
             return GrpcCalls.call(channel, method, request, CallOptions.DEFAULT, timeout);
         } catch (StatusRuntimeException e) {
             Status status = e.getStatus();

@@ -58,7 +58,7 @@ public final class KmsProvider implements Provider {
     /**
      * @param confirmedAt when the plugin last confirmed this key ID
      */
-    private record WriteKey(DataKey key, EncryptResponse encrypted, long confirmedAt) {}
+    private record WriteKey(DataKey key, EncryptResponse encryptedKey, long confirmedAt) {}
 
     @Override
     public byte[] prefix() {
@@ -70,9 +70,9 @@ public final class KmsProvider implements Provider {
         WriteKey now = writeKey();
         byte[] message = EncryptedObject.newBuilder()
                 .setEncryptedData(ByteString.copyFrom(now.key.encrypt(associatedData, value)))
-                .setKeyId(now.encrypted.getKeyId())
-                .setEncryptedDekSource(now.encrypted.getCiphertext())
-                .putAllAnnotations(now.encrypted.getAnnotationsMap())
+                .setKeyId(now.encryptedKey.getKeyId())
+                .setEncryptedDekSource(now.encryptedKey.getCiphertext())
+                .putAllAnnotations(now.encryptedKey.getAnnotationsMap())
                 .setEncryptedDekSourceType(SEED_SOURCE_TYPE)
                 .build()
                 .toByteArray();
@@ -84,14 +84,17 @@ public final class KmsProvider implements Provider {
     @Override
     public byte[] decrypt(byte[] associatedData, byte[] stored) throws GeneralSecurityException {
         EncryptedObject message = parseMessage(stored);
-        return key(message).decrypt(associatedData, message.getEncryptedData().toByteArray());
+        return dataKeyFor(message)
+                .decrypt(associatedData, message.getEncryptedData().toByteArray());
     }
 
     /** Treats a value as up to date while the plugin's key ID is unavailable. */
     @Override
     public boolean isCurrent(byte[] stored) {
         try {
-            return parseMessage(stored).getKeyId().equals(writeKey().encrypted.getKeyId());
+            return parseMessage(stored)
+                    .getKeyId()
+                    .equals(writeKey().encryptedKey.getKeyId());
         } catch (GeneralSecurityException e) {
             return true;
         }
@@ -110,7 +113,7 @@ public final class KmsProvider implements Provider {
         }
     }
 
-    private DataKey key(EncryptedObject message) throws GeneralSecurityException {
+    private DataKey dataKeyFor(EncryptedObject message) throws GeneralSecurityException {
         ByteString encrypted = message.getEncryptedDekSource();
         DataKey key = keyCache.get(encrypted);
         if (key == null) {
@@ -129,12 +132,12 @@ public final class KmsProvider implements Provider {
                 return existing;
             }
             WriteKey next;
-            if (existing != null && plugin.keyId().equals(existing.encrypted.getKeyId())) {
-                next = new WriteKey(existing.key, existing.encrypted, now);
+            if (existing != null && plugin.keyId().equals(existing.encryptedKey.getKeyId())) {
+                next = new WriteKey(existing.key, existing.encryptedKey, now);
             } else {
                 byte[] key = DataKey.random();
                 next = new WriteKey(DataKey.of(key, true), plugin.encrypt(key), now);
-                keyCache.put(next.encrypted.getCiphertext(), next.key);
+                keyCache.put(next.encryptedKey.getCiphertext(), next.key);
             }
             writeKey = next;
             return next;

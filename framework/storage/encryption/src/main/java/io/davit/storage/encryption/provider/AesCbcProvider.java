@@ -28,7 +28,7 @@ final class AesCbcProvider extends AesProvider {
     public byte[] encrypt(byte[] associatedData, byte[] value) throws GeneralSecurityException {
         byte[] start = new byte[BLOCK_SIZE];
         RANDOM.nextBytes(start);
-        Cipher cipher = cipher(Cipher.ENCRYPT_MODE, start);
+        Cipher cipher = newCipher(Cipher.ENCRYPT_MODE, start);
         byte[] stored = Arrays.copyOf(prefix, prefix.length + BLOCK_SIZE + cipher.getOutputSize(value.length));
         System.arraycopy(start, 0, stored, prefix.length, BLOCK_SIZE);
         cipher.doFinal(value, 0, value.length, stored, prefix.length + BLOCK_SIZE);
@@ -41,7 +41,7 @@ final class AesCbcProvider extends AesProvider {
         if (stored.length < from + BLOCK_SIZE) {
             throw new GeneralSecurityException("the stored data is too short");
         }
-        byte[] value = cipher(Cipher.DECRYPT_MODE, Arrays.copyOfRange(stored, prefix.length, from))
+        byte[] value = newCipher(Cipher.DECRYPT_MODE, Arrays.copyOfRange(stored, prefix.length, from))
                 .doFinal(stored, from, stored.length - from);
         requireText(value);
         return value;
@@ -60,7 +60,7 @@ final class AesCbcProvider extends AesProvider {
         }
     }
 
-    private Cipher cipher(int mode, byte[] start) throws GeneralSecurityException {
+    private Cipher newCipher(int mode, byte[] start) throws GeneralSecurityException {
         Cipher cipher = Cipher.getInstance(ALGORITHM);
         cipher.init(mode, key, new IvParameterSpec(start));
         return cipher;

@@ -29,7 +29,7 @@ public final class AesGcm {
         RANDOM.nextBytes(nonce);
         byte[] stored = Arrays.copyOf(prefix, prefix.length + NONCE_LENGTH + value.length + TAG_LENGTH);
         System.arraycopy(nonce, 0, stored, prefix.length, NONCE_LENGTH);
-        cipher(Cipher.ENCRYPT_MODE, key, nonce, associatedData)
+        newCipher(Cipher.ENCRYPT_MODE, key, nonce, associatedData)
                 .doFinal(value, 0, value.length, stored, prefix.length + NONCE_LENGTH);
         return stored;
     }
@@ -41,11 +41,11 @@ public final class AesGcm {
         if (stored.length < from + TAG_LENGTH) {
             throw new GeneralSecurityException("the stored data is too short");
         }
-        return cipher(Cipher.DECRYPT_MODE, key, Arrays.copyOfRange(stored, skip, from), associatedData)
+        return newCipher(Cipher.DECRYPT_MODE, key, Arrays.copyOfRange(stored, skip, from), associatedData)
                 .doFinal(stored, from, stored.length - from);
     }
 
-    private static Cipher cipher(int mode, SecretKey key, byte[] nonce, byte[] associatedData)
+    private static Cipher newCipher(int mode, SecretKey key, byte[] nonce, byte[] associatedData)
             throws GeneralSecurityException {
         Cipher cipher = Cipher.getInstance(ALGORITHM);
         cipher.init(mode, key, new GCMParameterSpec(TAG_LENGTH * Byte.SIZE, nonce));

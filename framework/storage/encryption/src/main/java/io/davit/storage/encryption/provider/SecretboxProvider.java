@@ -46,8 +46,8 @@ final class SecretboxProvider implements Provider {
         int content = tag + TAG_LENGTH;
         byte[] stored = Arrays.copyOf(prefix, content + value.length);
         System.arraycopy(nonce, 0, stored, prefix.length, NONCE_LENGTH);
-        XSalsa20Engine stream = stream(nonce);
-        Poly1305 mac = mac(stream);
+        XSalsa20Engine stream = newCipher(nonce);
+        Poly1305 mac = newMac(stream);
         stream.processBytes(value, 0, value.length, stored, content);
         mac.update(stored, content, value.length);
         mac.doFinal(stored, tag);
@@ -61,8 +61,8 @@ final class SecretboxProvider implements Provider {
         if (stored.length < content) {
             throw new GeneralSecurityException("the stored data is too short");
         }
-        XSalsa20Engine stream = stream(Arrays.copyOfRange(stored, prefix.length, tag));
-        Poly1305 mac = mac(stream);
+        XSalsa20Engine stream = newCipher(Arrays.copyOfRange(stored, prefix.length, tag));
+        Poly1305 mac = newMac(stream);
         mac.update(stored, content, stored.length - content);
         byte[] expected = new byte[TAG_LENGTH];
         mac.doFinal(expected, 0);
@@ -74,13 +74,13 @@ final class SecretboxProvider implements Provider {
         return value;
     }
 
-    private XSalsa20Engine stream(byte[] nonce) {
+    private XSalsa20Engine newCipher(byte[] nonce) {
         XSalsa20Engine stream = new XSalsa20Engine();
         stream.init(true, new ParametersWithIV(new KeyParameter(key), nonce));
         return stream;
     }
 
-    private static Poly1305 mac(XSalsa20Engine stream) {
+    private static Poly1305 newMac(XSalsa20Engine stream) {
         byte[] tagKey = new byte[MAC_KEY_LENGTH];
         stream.processBytes(tagKey, 0, MAC_KEY_LENGTH, tagKey, 0);
         Poly1305 mac = new Poly1305();

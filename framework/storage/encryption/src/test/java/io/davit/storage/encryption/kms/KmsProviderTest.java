@@ -107,8 +107,8 @@ class KmsProviderTest {
 
     private <Q extends Message> ServerMethodDefinition<Q, Message> method(
             String name, Q requestType, Function<Q, Message> handler) {
-        MethodDescriptor<Q, Message> method =
-                GrpcCalls.method(KmsPluginClient.SERVICE + "/" + name, requestType, Empty.getDefaultInstance());
+        MethodDescriptor<Q, Message> method = GrpcCalls.methodDescriptor(
+                KmsPluginClient.SERVICE + "/" + name, requestType, Empty.getDefaultInstance());
         return ServerMethodDefinition.create(method, ServerCalls.asyncUnaryCall((request, responses) -> {
             calls.add(name);
             try {

@@ -48,15 +48,15 @@ public record Member(URI url, ManagedChannel channel) {
         return new Iterator<>() {
             @Override
             public boolean hasNext() {
-                return translate(responses::hasNext);
+                return withErrorTranslation(responses::hasNext);
             }
 
             @Override
             public R next() {
-                return translate(responses::next);
+                return withErrorTranslation(responses::next);
             }
 
-            private <T> T translate(Supplier<T> step) {
+            private <T> T withErrorTranslation(Supplier<T> step) {
                 try {
                     return step.get();
                 } catch (StatusRuntimeException e) {

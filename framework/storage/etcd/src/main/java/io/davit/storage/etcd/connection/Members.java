@@ -42,7 +42,7 @@ public final class Members implements AutoCloseable {
 
     private final List<Member> members;
 
-    private volatile int current;
+    private volatile int currentIndex;
 
     /** The time in nanoseconds since which no member has responded; 0 while one does. */
     private volatile long unresponsiveSince;
@@ -58,20 +58,20 @@ public final class Members implements AutoCloseable {
      */
     public static Members at(List<URI> urls, ChannelCredentials credentials) {
         return new Members(urls.stream()
-                .map(url -> new Member(url, GrpcChannels.remote(url, credentials, KEEP_ALIVE, KEEP_ALIVE_TIMEOUT)))
+                .map(url -> new Member(url, GrpcChannels.openRemote(url, credentials, KEEP_ALIVE, KEEP_ALIVE_TIMEOUT)))
                 .toList());
     }
 
     /** Returns the member that is currently in use. */
     public Member current() {
-        return members.get(current);
+        return members.get(currentIndex);
     }
 
     /** Fails over to the next member, unless another thread has already done so. */
     public void leave(Member failed) {
         synchronized (members) {
             if (current() == failed) {
-                current = (current + 1) % members.size();
+                currentIndex = (currentIndex + 1) % members.size();
             }
         }
         // gRPC's reconnect backoff would otherwise grow to two minutes.

@@ -40,7 +40,7 @@ final class ReloadingFiles<T> {
             this.loadedTimes = modificationTimes();
             this.value = reader.read();
         } catch (IOException | GeneralSecurityException | PkiException e) {
-            throw new StoreException("cannot use " + files + " for etcd: " + describe(e), e);
+            throw new StoreException("cannot use " + files + " for etcd: " + describeError(e), e);
         }
     }
 
@@ -56,7 +56,7 @@ final class ReloadingFiles<T> {
                     Level.WARNING,
                     "cannot reload the etcd certificates, keeping the previous ones files={0} reason={1}",
                     files,
-                    describe(e));
+                    describeError(e));
         }
         return value;
     }
@@ -69,7 +69,7 @@ final class ReloadingFiles<T> {
         return times;
     }
 
-    private static String describe(Exception e) {
+    private static String describeError(Exception e) {
         @Nullable String message = e.getMessage();
         return e.getClass().getSimpleName() + (message == null ? "" : ": " + message);
     }

@@ -24,7 +24,7 @@ import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 
 /** Clients that read and write the same ConfigMaps, each time at any of the servers, and note what they are told. */
-final class Clients {
+final class RecordingClients {
 
     private static final String CONFIG_MAPS = "/api/v1/namespaces/default/configmaps";
     private static final int KEYS = 6;
@@ -44,7 +44,7 @@ final class Clients {
     /** @param value {@link Linearizability#ABSENT} when there is no object */
     private record ReadResult(String value, String version) {}
 
-    Clients(Servers servers) {
+    RecordingClients(Servers servers) {
         this.servers = servers;
     }
 

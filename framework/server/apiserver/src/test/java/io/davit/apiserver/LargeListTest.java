@@ -14,13 +14,13 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /** Long Tables and lists of metadata are sent while they are made, and partly copied from the stored bytes. */
-class LongListTest {
+class LargeListTest {
 
     private static final int OBJECTS = 2_500;
 
     @ParameterizedTest
     @ValueSource(strings = {"Table", "PartialObjectMetadataList"})
-    void matchesThePrettyPrintedList(String form) throws Exception {
+    void compactAndPrettyListsHaveTheSameItems(String form) throws Exception {
         try (LocalServer server = LocalServer.start()) {
             for (int i = 0; i < OBJECTS; i++) {
                 server.store().compareAndSet("/registry/configmaps/default/map-" + i, 0, configMap(i));

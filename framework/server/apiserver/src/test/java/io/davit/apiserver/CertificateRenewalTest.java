@@ -19,13 +19,13 @@ import java.util.List;
 import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.api.Test;
 
-class RenewalTest {
+class CertificateRenewalTest {
 
-    private static final Duration AGE = Duration.ofDays(320);
+    private static final Duration CERTIFICATE_AGE = Duration.ofDays(320);
 
     @Test
     void servesWithRenewedCertificatesWithoutARestart() throws Exception {
-        AtomicReference<Duration> behind = new AtomicReference<>(AGE);
+        AtomicReference<Duration> behind = new AtomicReference<>(CERTIFICATE_AGE);
         InstantSource clock = () -> Instant.now().minus(behind.get());
         Keyring keyring = Keyring.inMemory(HostNames.ofApiServer("10.0.0.1"), clock.withZone(ZoneOffset.UTC));
         try (Store store = MemoryStore.create();

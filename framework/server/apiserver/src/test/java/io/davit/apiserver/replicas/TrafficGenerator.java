@@ -19,7 +19,7 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /** Clients that write and watch ConfigMaps at one address, and compare what they are told with what has really happened. */
-final class Traffic {
+final class TrafficGenerator {
 
     private static final String CONFIG_MAPS = "/api/v1/namespaces/default/configmaps";
     private static final Duration TIMEOUT = Duration.ofSeconds(20);
@@ -29,20 +29,20 @@ final class Traffic {
     private final HttpClient client;
     private final RecordedHistory history;
     private final Consumer<String> onError;
-    private final LongAdder acknowledged = new LongAdder();
+    private final LongAdder acknowledgedWrites = new LongAdder();
     private final LongAdder watches = new LongAdder();
     private volatile boolean writing = true;
     private volatile long finalRevision = Long.MAX_VALUE;
 
-    Traffic(URI server, HttpClient client, RecordedHistory history, Consumer<String> onError) {
+    TrafficGenerator(URI server, HttpClient client, RecordedHistory history, Consumer<String> onError) {
         this.server = server;
         this.client = client;
         this.history = history;
         this.onError = onError;
     }
 
-    long acknowledged() {
-        return acknowledged.sum();
+    long acknowledgedWrites() {
+        return acknowledgedWrites.sum();
     }
 
     long watches() {
@@ -67,9 +67,12 @@ final class Traffic {
             boolean delete = existing != null && step % 10 == 0;
             HttpResponse<String> response = existing == null
                     ? send("POST", CONFIG_MAPS, object(name))
-                    : send(delete ? "DELETE" : "PUT", CONFIG_MAPS + "/" + name, delete ? "" : next(existing, step));
+                    : send(
+                            delete ? "DELETE" : "PUT",
+                            CONFIG_MAPS + "/" + name,
+                            delete ? "" : updatedObject(existing, step));
             if (response != null && response.statusCode() < 300) {
-                acknowledged.increment();
+                acknowledgedWrites.increment();
                 existing = delete ? null : (ObjectNode) Json.parse(response.body());
                 if (existing != null) {
                     known = version(existing);
@@ -108,7 +111,7 @@ final class Traffic {
         return "{\"metadata\":{\"name\":\"" + name + "\"},\"data\":{\"step\":\"0\"}}";
     }
 
-    private static String next(ObjectNode existing, int step) {
+    private static String updatedObject(ObjectNode existing, int step) {
         existing.withObjectProperty("data").put("step", Integer.toString(step));
         return Json.text(existing);
     }
@@ -141,7 +144,7 @@ final class Traffic {
                 client.send(request, HttpResponse.BodyHandlers.ofLines()).body()) {
             Iterator<String> events = lines.iterator();
             while (seen < finalRevision && events.hasNext()) {
-                seen = check(Json.parse(events.next()), seen);
+                seen = verifyEvent(Json.parse(events.next()), seen);
             }
         } catch (IOException | UncheckedIOException away) {
             Thread.sleep(INTERVAL);
@@ -149,7 +152,7 @@ final class Traffic {
         return seen;
     }
 
-    private long check(JsonNode event, long seen) {
+    private long verifyEvent(JsonNode event, long seen) {
         String type = event.path("type").asString();
         JsonNode object = event.path("object");
         if (type.equals("ERROR")) {

@@ -19,13 +19,13 @@ import org.springframework.web.server.WebSession;
 import reactor.core.publisher.Mono;
 
 /** A minimal exchange, without the form data, sessions and locales that the API does not use. */
-final class PlainExchange implements ServerWebExchange {
+final class MinimalWebExchange implements ServerWebExchange {
 
     private final ServerHttpRequest request;
     private final ServerHttpResponse response;
     private final Map<String, Object> attributes = new ConcurrentHashMap<>();
 
-    PlainExchange(ServerHttpRequest request, ServerHttpResponse response) {
+    MinimalWebExchange(ServerHttpRequest request, ServerHttpResponse response) {
         this.request = request;
         this.response = response;
     }

@@ -30,7 +30,7 @@ import tools.jackson.databind.node.ObjectNode;
  * An admission request as seen by policies and webhooks. Its objects are converted once per version and cached until
  * they are mutated.
  */
-public final class AdmittedRequest implements PolicyRequest {
+public final class VersionedAdmissionRequest implements PolicyRequest {
 
     private static final GroupVersionResource NAMESPACES = new GroupVersionResource("", "v1", "namespaces");
     private static final GroupResource NAMESPACE = NAMESPACES.groupResource();
@@ -41,9 +41,9 @@ public final class AdmittedRequest implements PolicyRequest {
     private final MatchedVersion requestVersion;
     private final Map<GroupVersionResource, ObjectNode> objects = new HashMap<>();
     private final Map<GroupVersionResource, ObjectNode> oldObjects = new HashMap<>();
-    private @Nullable List<MatchedVersion> equivalents;
+    private @Nullable List<MatchedVersion> equivalentVersions;
 
-    public AdmittedRequest(Attributes attributes, Catalog catalog, io.davit.rbac.Authorizer authorizer) {
+    public VersionedAdmissionRequest(Attributes attributes, Catalog catalog, io.davit.rbac.Authorizer authorizer) {
         this.attributes = attributes;
         this.catalog = catalog;
         this.authorizer = new CelAuthorizer(authorizer, attributes.caller());
@@ -72,11 +72,11 @@ public final class AdmittedRequest implements PolicyRequest {
     }
 
     @Override
-    public List<MatchedVersion> equivalents() {
-        List<MatchedVersion> cached = equivalents;
+    public List<MatchedVersion> equivalentVersions() {
+        List<MatchedVersion> cached = equivalentVersions;
         if (cached == null) {
             cached = findEquivalents();
-            equivalents = cached;
+            equivalentVersions = cached;
         }
         return cached;
     }
@@ -176,16 +176,16 @@ public final class AdmittedRequest implements PolicyRequest {
                 : oldObjects.computeIfAbsent(version.resource(), any -> convert(old, resolveVersion(version)));
     }
 
-    private ObjectNode convert(ObjectNode working, ServedVersion as) {
+    private ObjectNode convert(ObjectNode working, ServedVersion version) {
         ObjectNode copy = working.deepCopy();
         if (!attributes.isOwnKind()) {
             return copy;
         }
         VersionCodec targetCodec = targetVersion().codec();
-        if (as.codec() == targetCodec) {
+        if (version.codec() == targetCodec) {
             return targetCodec.workingToServed(copy);
         }
-        return as.codec().workingToServed(as.codec().storedToWorking(targetCodec.workingToStored(copy)));
+        return version.codec().workingToServed(version.codec().storedToWorking(targetCodec.workingToStored(copy)));
     }
 
     /** Decodes a tree as the kind that a policy sees, normalizing it and reporting unknown fields. */
@@ -204,7 +204,7 @@ public final class AdmittedRequest implements PolicyRequest {
      *
      * @param changed the object in the given version, of which this request takes ownership
      */
-    public void replace(MatchedVersion version, ObjectNode changed) {
+    public void replaceObject(MatchedVersion version, ObjectNode changed) {
         ObjectNode object = Objects.requireNonNull(attributes.object());
         ObjectNode working = changed;
         if (attributes.isOwnKind()) {
@@ -234,8 +234,8 @@ public final class AdmittedRequest implements PolicyRequest {
     public ObjectNode userInfo() {
         Caller caller = attributes.caller();
         ObjectNode user = Json.object();
-        put(user, "username", caller.name());
-        put(user, "uid", caller.uid());
+        putIfNotEmpty(user, "username", caller.name());
+        putIfNotEmpty(user, "uid", caller.uid());
         if (!caller.groups().isEmpty()) {
             ArrayNode groups = user.putArray("groups");
             caller.groups().forEach(groups::add);
@@ -250,7 +250,7 @@ public final class AdmittedRequest implements PolicyRequest {
         return user;
     }
 
-    private static void put(ObjectNode into, String field, String text) {
+    private static void putIfNotEmpty(ObjectNode into, String field, String text) {
         if (!text.isEmpty()) {
             into.put(field, text);
         }

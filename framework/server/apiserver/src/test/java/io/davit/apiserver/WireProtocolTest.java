@@ -18,7 +18,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
 /** What only the wire shows: request targets as clients may spell them, and watches over WebSocket. */
-class WireTest {
+class WireProtocolTest {
 
     private static final String TOKEN = "Bearer admin-token";
 

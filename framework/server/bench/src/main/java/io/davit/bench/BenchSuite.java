@@ -16,7 +16,7 @@ import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 
 /** The load that every API server gets: the same requests in the same order. */
-final class Suite {
+final class BenchSuite {
 
     private static final int SEED_OBJECTS = 1000;
     private static final int CLIENTS = 16;
@@ -29,47 +29,47 @@ final class Suite {
     private static final Duration LONG_TIMEOUT = Duration.ofMinutes(5);
     private static final long SLOWEST_CREATE_MILLIS = 2;
     private static final Duration RETRY_DELAY = Duration.ofSeconds(1);
-    private static final String TABLE = "application/json;as=Table;v=v1;g=meta.k8s.io";
-    private static final String PROTOBUF = "application/vnd.kubernetes.protobuf";
+    private static final String TABLE_MEDIA_TYPE = "application/json;as=Table;v=v1;g=meta.k8s.io";
+    private static final String PROTOBUF_MEDIA_TYPE = "application/vnd.kubernetes.protobuf";
     private static final Duration STALL_PROBE_INTERVAL = Duration.ofMillis(5);
 
     private final LoadTarget target;
     private final BenchOptions options;
-    private final int objects;
+    private final int objectCount;
     private final TurnScheduler turns;
     private final PrintStream progress;
     private final LongSupplier liveHeap;
     private final SampleObjects samples;
-    private final String collection;
+    private final String collectionPath;
     private final String watchPath;
     private final String[] resourceVersions = new String[CLIENTS];
-    private final AtomicInteger created = new AtomicInteger();
+    private final AtomicInteger createdCount = new AtomicInteger();
     private final AtomicInteger payloadCounter = new AtomicInteger();
-    private final AtomicInteger events = new AtomicInteger();
+    private final AtomicInteger eventCounter = new AtomicInteger();
     private final BenchResults results = new BenchResults();
     private final BenchResults smallStoreResults = new BenchResults();
     private final CelRuleLoad celLoad;
 
     /**
-     * @param objects the number of objects to create before measuring lists
+     * @param objectCount the number of objects to create before measuring lists
      * @param liveHeap supplies the server's live heap in bytes, or 0 if it is unknown
      */
-    Suite(
+    BenchSuite(
             LoadTarget target,
             SampleObjects samples,
             BenchOptions options,
-            int objects,
+            int objectCount,
             TurnScheduler turns,
             PrintStream progress,
             LongSupplier liveHeap) {
         this.liveHeap = liveHeap;
-        this.objects = objects;
+        this.objectCount = objectCount;
         this.target = target;
         this.options = options;
         this.turns = turns;
         this.progress = progress;
         this.samples = samples;
-        this.collection = samples.collection();
+        this.collectionPath = samples.collectionPath();
         this.watchPath = samples.watchPath();
         this.celLoad = new CelRuleLoad(target, samples);
     }
@@ -78,11 +78,11 @@ final class Suite {
         logProgress("preparing");
         turns.run(() -> {
             samples.prepare(target);
-            fill(SEED_OBJECTS);
+            fillStore(SEED_OBJECTS);
         });
         measureReads();
         measureWrites();
-        watch(Measurement.WATCH_EMPTY_CPU);
+        measureWatch(Measurement.WATCH_EMPTY_CPU);
         measureUpdates();
         measureGrowth();
         measureLists();
@@ -122,8 +122,8 @@ final class Suite {
     }
 
     /** Returns the number of objects in the full list. */
-    int objects() {
-        return created.get();
+    int objectCount() {
+        return createdCount.get();
     }
 
     /**
@@ -135,7 +135,7 @@ final class Suite {
     String removeAll() {
         Instant end = Instant.now().plus(LONG_TIMEOUT);
         List<String> left = new ArrayList<>();
-        for (String each : Stream.concat(Stream.of(collection, watchPath), celLoad.collectionPaths())
+        for (String each : Stream.concat(Stream.of(collectionPath, watchPath), celLoad.collectionPaths())
                 .toList()) {
             if (!isDeleted(each, end)) {
                 left.add(each);
@@ -167,48 +167,49 @@ final class Suite {
 
     private void measureReads() {
         logProgress("consistent GET");
-        turns.load(target.usage(), CLIENTS, options.measurementTime(), client -> getRandomObject(SEED_OBJECTS));
-        LoadResult get =
-                turns.load(target.usage(), CLIENTS, options.measurementTime(), client -> getRandomObject(SEED_OBJECTS));
+        turns.runLoad(target.usage(), CLIENTS, options.measurementTime(), client -> getRandomObject(SEED_OBJECTS));
+        LoadResult get = turns.runLoad(
+                target.usage(), CLIENTS, options.measurementTime(), client -> getRandomObject(SEED_OBJECTS));
         results.put(Measurement.GET_RATE, get.perSecond());
         putIfMeasured(Measurement.GET_CPU, get.perCpuSecond());
         results.put(Measurement.GET_P50, get.percentile(0.5));
         results.put(Measurement.GET_P99, get.percentile(0.99));
         logProgress("consistent GET over HTTP/2");
-        turns.load(target.usage(), CLIENTS, options.measurementTime().dividedBy(2), client -> getOverHttp2());
-        LoadResult http2 = turns.load(target.usage(), CLIENTS, options.measurementTime(), client -> getOverHttp2());
+        turns.runLoad(target.usage(), CLIENTS, options.measurementTime().dividedBy(2), client -> getOverHttp2());
+        LoadResult http2 = turns.runLoad(target.usage(), CLIENTS, options.measurementTime(), client -> getOverHttp2());
         results.put(Measurement.GET_HTTP2_RATE, http2.perSecond());
         putIfMeasured(Measurement.GET_HTTP2_CPU, http2.perCpuSecond());
     }
 
     private void measureWrites() {
         logProgress("create, 16 clients");
-        turns.load(target.usage(), CLIENTS, options.measurementTime().dividedBy(2), client -> createNext());
-        LoadResult many = turns.load(target.usage(), CLIENTS, options.measurementTime(), client -> createNext());
+        turns.runLoad(target.usage(), CLIENTS, options.measurementTime().dividedBy(2), client -> createNext());
+        LoadResult many = turns.runLoad(target.usage(), CLIENTS, options.measurementTime(), client -> createNext());
         results.put(Measurement.CREATE_16, many.perSecond());
         putIfMeasured(Measurement.CREATE_CPU, many.perCpuSecond());
         logProgress("create, 1 client");
         results.put(
                 Measurement.CREATE_1,
-                turns.load(target.usage(), 1, options.measurementTime(), client -> createNext())
+                turns.runLoad(target.usage(), 1, options.measurementTime(), client -> createNext())
                         .perSecond());
     }
 
     /** Measures both kinds of update, with each client repeatedly changing its own object. */
     private void measureUpdates() {
         for (int client = 0; client < CLIENTS; client++) {
-            target.create(collection, samples.object("updated-" + client)).block(LoadTarget.TIMEOUT);
-            byte[] stored = target.get(collection + "/updated-" + client).block(LoadTarget.TIMEOUT);
+            target.create(collectionPath, samples.object("updated-" + client)).block(LoadTarget.TIMEOUT);
+            byte[] stored = target.get(collectionPath + "/updated-" + client).block(LoadTarget.TIMEOUT);
             resourceVersions[client] = stored == null ? "" : MetadataScanner.objectResourceVersion(stored);
         }
         logProgress("update, 16 clients");
-        turns.load(target.usage(), CLIENTS, options.measurementTime().dividedBy(2), this::updateClientObject);
-        LoadResult updates = turns.load(target.usage(), CLIENTS, options.measurementTime(), this::updateClientObject);
+        turns.runLoad(target.usage(), CLIENTS, options.measurementTime().dividedBy(2), this::updateClientObject);
+        LoadResult updates =
+                turns.runLoad(target.usage(), CLIENTS, options.measurementTime(), this::updateClientObject);
         results.put(Measurement.UPDATE_16, updates.perSecond());
         putIfMeasured(Measurement.UPDATE_CPU, updates.perCpuSecond());
         logProgress("server-side apply, 16 clients");
-        turns.load(target.usage(), CLIENTS, options.measurementTime().dividedBy(2), this::applyClientObject);
-        LoadResult applies = turns.load(target.usage(), CLIENTS, options.measurementTime(), this::applyClientObject);
+        turns.runLoad(target.usage(), CLIENTS, options.measurementTime().dividedBy(2), this::applyClientObject);
+        LoadResult applies = turns.runLoad(target.usage(), CLIENTS, options.measurementTime(), this::applyClientObject);
         results.put(Measurement.APPLY_16, applies.perSecond());
         putIfMeasured(Measurement.APPLY_CPU, applies.perCpuSecond());
     }
@@ -217,7 +218,7 @@ final class Suite {
         return Mono.defer(() -> {
             String name = "updated-" + client;
             return target.update(
-                            collection + "/" + name,
+                            collectionPath + "/" + name,
                             samples.object(name, payloadCounter.getAndIncrement(), resourceVersions[client]))
                     .doOnNext(stored -> resourceVersions[client] = MetadataScanner.objectResourceVersion(stored))
                     .then();
@@ -228,7 +229,7 @@ final class Suite {
         return Mono.defer(() -> {
             String name = "applied-" + client;
             return target.apply(
-                    collection + "/" + name + "?fieldManager=bench",
+                    collectionPath + "/" + name + "?fieldManager=bench",
                     samples.object(name, payloadCounter.getAndIncrement(), ""));
         });
     }
@@ -236,22 +237,22 @@ final class Suite {
     private void measureGrowth() {
         // one turn, because the condition differs between servers
         turns.run(() -> {
-            if (objects > 2 * created.get()) {
+            if (objectCount > 2 * createdCount.get()) {
                 TurnScheduler alone = new TurnScheduler(1);
-                putCosts(smallStoreResults, created.get(), measureRandomGets(alone), measureCreates(alone));
+                putCosts(smallStoreResults, createdCount.get(), measureRandomGets(alone), measureCreates(alone));
             }
         });
         // a fast server already has most objects, and a short fill would mostly measure warm-up
-        int missing = Math.max(Math.max(MIN_FILL, objects / 2), objects - created.get());
-        logProgress("create, 64 clients, until there are " + (created.get() + missing) + " objects");
+        int missing = Math.max(Math.max(MIN_FILL, objectCount / 2), objectCount - createdCount.get());
+        logProgress("create, 64 clients, until there are " + (createdCount.get() + missing) + " objects");
         turns.run(() -> {
             long heapBefore = liveHeap.getAsLong();
             long filling = System.nanoTime();
-            fill(missing);
-            results.put(Measurement.FILL, missing * 1e9 / (System.nanoTime() - filling));
-            putIfMeasured(Measurement.MEMORY_OBJECT, (double) (liveHeap.getAsLong() - heapBefore) / missing);
+            fillStore(missing);
+            results.put(Measurement.CREATE_64, missing * 1e9 / (System.nanoTime() - filling));
+            putIfMeasured(Measurement.HEAP_PER_OBJECT, (double) (liveHeap.getAsLong() - heapBefore) / missing);
         });
-        int all = created.get();
+        int all = createdCount.get();
         LoadResult get = measureRandomGets(turns);
         results.put(Measurement.GET_FULL_RATE, get.perSecond());
         putIfMeasured(Measurement.GET_FULL_CPU, get.perCpuSecond());
@@ -261,26 +262,26 @@ final class Suite {
         putIfMeasured(Measurement.CREATE_FULL_CPU, create.perCpuSecond());
         results.put(
                 Measurement.CREATE_FULL_1,
-                turns.load(target.usage(), 1, options.measurementTime(), client -> createNext())
+                turns.runLoad(target.usage(), 1, options.measurementTime(), client -> createNext())
                         .perSecond());
-        watch(Measurement.WATCH_FULL_CPU);
+        measureWatch(Measurement.WATCH_FULL_CPU);
     }
 
     private LoadResult measureRandomGets(TurnScheduler turns) {
-        int all = created.get();
+        int all = createdCount.get();
         logProgress("consistent GET and create among " + all + " objects");
-        turns.load(target.usage(), CLIENTS, options.measurementTime(), client -> getRandomObject(all));
-        return turns.load(target.usage(), CLIENTS, options.measurementTime(), client -> getRandomObject(all));
+        turns.runLoad(target.usage(), CLIENTS, options.measurementTime(), client -> getRandomObject(all));
+        return turns.runLoad(target.usage(), CLIENTS, options.measurementTime(), client -> getRandomObject(all));
     }
 
     private LoadResult measureCreates(TurnScheduler turns) {
-        return turns.load(target.usage(), CLIENTS, options.measurementTime(), client -> createNext());
+        return turns.runLoad(target.usage(), CLIENTS, options.measurementTime(), client -> createNext());
     }
 
     private static void putCosts(BenchResults into, int stored, LoadResult get, LoadResult create) {
         into.put(Measurement.GET_COST, 1e6 / get.perCpuSecond());
         into.put(Measurement.CREATE_COST, 1e6 / create.perCpuSecond());
-        into.put(Measurement.COST_OBJECTS, stored);
+        into.put(Measurement.STORED_OBJECTS, stored);
     }
 
     private void measureLists() {
@@ -288,25 +289,25 @@ final class Suite {
         String[] next = new String[LISTERS];
         Arrays.fill(next, "");
         LoadResult pages =
-                turns.load(target.usage(), LISTERS, options.measurementTime(), client -> nextPage(next, client));
+                turns.runLoad(target.usage(), LISTERS, options.measurementTime(), client -> nextPage(next, client));
         results.put(Measurement.LIST_PAGES, pages.perSecond());
         putIfMeasured(Measurement.LIST_PAGES_CPU, pages.perCpuSecond());
         turns.run(this::measureFullLists);
     }
 
     private void measureFullLists() {
-        logProgress("LIST of " + created.get() + " objects");
+        logProgress("LIST of " + createdCount.get() + " objects");
         AtomicLong bytes = new AtomicLong();
-        results.put(Measurement.LIST_ALL, bestMillis(target.read(collection).doOnNext(bytes::set)));
+        results.put(Measurement.LIST_ALL, bestMillis(target.read(collectionPath).doOnNext(bytes::set)));
         results.put(Measurement.LIST_SIZE, bytes.get() / 1e6);
-        listAs(TABLE, Measurement.LIST_TABLE, Measurement.LIST_TABLE_STALL);
-        if (!samples.custom()) {
-            listAs(PROTOBUF, Measurement.LIST_PROTOBUF, Measurement.LIST_PROTOBUF_STALL);
+        measureListAs(TABLE_MEDIA_TYPE, Measurement.LIST_TABLE, Measurement.LIST_TABLE_STALL);
+        if (!samples.usesCustomResources()) {
+            measureListAs(PROTOBUF_MEDIA_TYPE, Measurement.LIST_PROTOBUF, Measurement.LIST_PROTOBUF_STALL);
         }
     }
 
     /** Measures full lists in another encoding, while another client gets single objects. */
-    private void listAs(String mediaType, Measurement time, Measurement maxWait) {
+    private void measureListAs(String mediaType, Measurement time, Measurement maxWait) {
         logProgress("LIST as " + mediaType);
         AtomicLong maxLatency = new AtomicLong();
         Disposable bystander = Mono.defer(() -> {
@@ -318,7 +319,7 @@ final class Suite {
                 .repeat()
                 .subscribe();
         try {
-            results.put(time, bestMillis(target.read(collection, mediaType)));
+            results.put(time, bestMillis(target.read(collectionPath, mediaType)));
         } finally {
             bystander.dispose();
         }
@@ -343,19 +344,20 @@ final class Suite {
 
     private void measureWatches() {
         logProgress("watch, " + options.watchers() + " connections");
-        FanoutResults.put(results, watch(options.watchers(), options.measurementTime()));
+        FanoutResults.addTo(results, measureWatch(options.watchers(), options.measurementTime()));
     }
 
     /** Measures only the CPU cost of a small fan-out on a changing object. */
-    private void watch(Measurement cpuPerDelivery) {
-        watch(FEW_WATCHERS, options.measurementTime().dividedBy(4));
+    private void measureWatch(Measurement cpuPerDelivery) {
+        measureWatch(FEW_WATCHERS, options.measurementTime().dividedBy(4));
         putIfMeasured(
                 cpuPerDelivery,
-                watch(FEW_WATCHERS, options.measurementTime().dividedBy(2)).cpuMicrosPerDelivery());
+                measureWatch(FEW_WATCHERS, options.measurementTime().dividedBy(2))
+                        .cpuMicrosPerDelivery());
     }
 
     /** Watches from the current resourceVersion, like a client after a list. */
-    private Fanout.Result watch(int watchers, Duration time) {
+    private Fanout.Result measureWatch(int watchers, Duration time) {
         byte[] list = target.get(watchPath + "?limit=1").block(LoadTarget.TIMEOUT);
         String version = list == null ? "" : MetadataScanner.listResourceVersion(list);
         return turns.runInTurn(() -> Fanout.run(
@@ -363,39 +365,40 @@ final class Suite {
                 watchPath + "?watch=true&resourceVersion=" + version,
                 watchers,
                 time,
-                event -> Mono.defer(
-                        () -> target.create(watchPath, samples.watchedObject("event-" + events.getAndIncrement())))));
+                event -> Mono.defer(() ->
+                        target.create(watchPath, samples.watchedObject("event-" + eventCounter.getAndIncrement())))));
     }
 
-    private void fill(int count) {
+    private void fillStore(int count) {
         Flux.range(0, count)
                 .flatMap(i -> createNext(), FILL_CLIENTS)
                 .blockLast(LONG_TIMEOUT.plusMillis(count * SLOWEST_CREATE_MILLIS));
     }
 
     private Mono<byte[]> getRandomObject(int objects) {
-        return target.get(collection + "/" + name(ThreadLocalRandom.current().nextInt(objects)));
+        return target.get(
+                collectionPath + "/" + name(ThreadLocalRandom.current().nextInt(objects)));
     }
 
     private Mono<byte[]> getOverHttp2() {
         return target.getOverHttp2(
-                collection + "/" + name(ThreadLocalRandom.current().nextInt(SEED_OBJECTS)));
+                collectionPath + "/" + name(ThreadLocalRandom.current().nextInt(SEED_OBJECTS)));
     }
 
     private Mono<Void> createNext() {
-        return Mono.defer(() -> target.create(collection, samples.object(name(created.getAndIncrement()))));
+        return Mono.defer(() -> target.create(collectionPath, samples.object(name(createdCount.getAndIncrement()))));
     }
 
     private Mono<Void> nextPage(String[] next, int lister) {
-        return Mono.defer(() -> target.get(collection + "?limit=" + PAGE_SIZE
+        return Mono.defer(() -> target.get(collectionPath + "?limit=" + PAGE_SIZE
                                 + (next[lister].isEmpty() ? "" : "&continue=" + next[lister]))
                         .doOnNext(page -> next[lister] = MetadataScanner.continueToken(page)))
                 .then();
     }
 
-    private void putIfMeasured(Measurement figure, double value) {
+    private void putIfMeasured(Measurement measurement, double value) {
         if (value > 0) {
-            results.put(figure, value);
+            results.put(measurement, value);
         }
     }
 

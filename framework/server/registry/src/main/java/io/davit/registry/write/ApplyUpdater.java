@@ -16,23 +16,29 @@ import tools.jackson.databind.node.ObjectNode;
  *
  * @see <a href="https://kubernetes.io/docs/reference/using-api/server-side-apply/">Server-side apply</a>
  */
-final class Apply implements ObjectUpdater {
+final class ApplyUpdater implements ObjectUpdater {
 
     private final ResourceTarget target;
     private final AppliedBody body;
     private final boolean force;
     private final WriteOptions options;
     private final Versions versions;
-    private final String now;
-    private boolean reported;
+    private final String timestamp;
+    private boolean strictErrorsReported;
 
-    Apply(ResourceTarget target, AppliedBody body, boolean force, WriteOptions options, Versions versions, String now) {
+    ApplyUpdater(
+            ResourceTarget target,
+            AppliedBody body,
+            boolean force,
+            WriteOptions options,
+            Versions versions,
+            String timestamp) {
         this.target = target;
         this.body = body;
         this.force = force;
         this.options = options;
         this.versions = versions;
-        this.now = now;
+        this.timestamp = timestamp;
     }
 
     @Override
@@ -47,9 +53,9 @@ final class Apply implements ObjectUpdater {
         body.requireKind(kind);
         Manager applier = Manager.applier(options.fieldManager(), kind.apiVersion(), target.subresource());
         ObjectNode merged =
-                ManagedFields.apply(existing, body.object(), codec.emptyObject(), versions, applier, force, now);
-        if (!reported) {
-            reported = true;
+                ManagedFields.apply(existing, body.object(), codec.emptyObject(), versions, applier, force, timestamp);
+        if (!strictErrorsReported) {
+            strictErrorsReported = true;
             body.reportStrictErrors(options);
         }
         ObjectNode object = codec.decodeApplied(merged).object();

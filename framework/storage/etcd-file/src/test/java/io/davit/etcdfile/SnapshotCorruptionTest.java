@@ -16,13 +16,13 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What {@code etcdctl snapshot status} takes for good, or breaks on. */
-class DamageTest {
+class SnapshotCorruptionTest {
 
     private static final int PAGE_SIZE = 4096;
     private static final int CHECKSUM_SIZE = 32;
 
     @TempDir
-    Path temp;
+    Path tempDir;
 
     @Test
     void detectsAChangedValue() throws IOException {
@@ -86,7 +86,7 @@ class DamageTest {
 
     /** The key is field 1 and the value field 5, both with their length. */
     @Test
-    void detectsANumberInsteadOfAKeyOrValue() throws IOException {
+    void detectsAWrongProtobufWireType() throws IOException {
         for (int field : new int[] {1, 5}) {
             byte[] bytes = withoutChecksum(snapshot());
             byte[] number = {(byte) (field << 3), -1, -1, -1, -1, 0x0f};
@@ -153,7 +153,7 @@ class DamageTest {
     }
 
     private Path file() {
-        return temp.resolve("snapshot.db");
+        return tempDir.resolve("snapshot.db");
     }
 
     private static byte[] snapshot() throws IOException {

@@ -4,9 +4,9 @@ import io.davit.storage.StoreException;
 import java.nio.file.Path;
 
 /** Opens the store that it is given and says what came of it. */
-final class OpenAndReport {
+final class OpenStoreMain {
 
-    private OpenAndReport() {}
+    private OpenStoreMain() {}
 
     public static void main(String[] arguments) {
         try (EmbeddedStore store = EmbeddedStore.open(Path.of(arguments[0]))) {

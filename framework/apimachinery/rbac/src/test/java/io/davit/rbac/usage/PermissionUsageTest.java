@@ -7,7 +7,7 @@ import io.davit.rbac.Rule;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-class RightsInUseTest {
+class PermissionUsageTest {
 
     private static HeldRule rule(String namespace, String resource, String... verbs) {
         return new HeldRule(
@@ -18,7 +18,7 @@ class RightsInUseTest {
         return new Action.OnResource(verb, "", resource, subresource, namespace, name);
     }
 
-    private static List<String> unused(RightsInUse permissions) {
+    private static List<String> unusedPermissions(RightsInUse permissions) {
         return permissions.unused().stream()
                 .map(each -> each.resource() + " " + each.verbs())
                 .toList();
@@ -33,7 +33,7 @@ class RightsInUseTest {
         assertThat(permissions.use(action("get", "pods", "", "shop", "db"))).isTrue();
         assertThat(permissions.use(action("watch", "nodes", "", "", ""))).isTrue();
 
-        assertThat(unused(permissions)).containsExactly("pods [list, delete]", "nodes [get]");
+        assertThat(unusedPermissions(permissions)).containsExactly("pods [list, delete]", "nodes [get]");
     }
 
     @Test
@@ -42,7 +42,7 @@ class RightsInUseTest {
 
         assertThat(permissions.use(action("list", "pods", "", "stock", ""))).isFalse();
         assertThat(permissions.use(action("list", "pods", "", "", ""))).isFalse();
-        assertThat(unused(permissions)).containsExactly("pods [list]");
+        assertThat(unusedPermissions(permissions)).containsExactly("pods [list]");
     }
 
     @Test
@@ -50,11 +50,11 @@ class RightsInUseTest {
         RightsInUse permissions = new RightsInUse(List.of(rule("", "pods", "get"), rule("", "*/log", "get")));
 
         assertThat(permissions.use(action("get", "pods", "log", "shop", "web"))).isTrue();
-        assertThat(unused(permissions)).containsExactly("pods [get]");
+        assertThat(unusedPermissions(permissions)).containsExactly("pods [get]");
     }
 
     @Test
-    void honorsResourceNames() {
+    void aRuleWithResourceNamesIsUsedOnlyByRequestsForThem() {
         Rule lease = new Rule(List.of("get"), List.of(""), List.of("secrets"), List.of("login"), List.of());
         RightsInUse permissions = new RightsInUse(List.of(new HeldRule(lease, "", "")));
 
@@ -72,6 +72,6 @@ class RightsInUseTest {
 
         assertThat(permissions.use(new Action.OnPath("get", "/logs/audit"))).isTrue();
         assertThat(permissions.use(new Action.OnPath("post", "/metrics"))).isFalse();
-        assertThat(unused(permissions)).containsExactly("/metrics [get]");
+        assertThat(unusedPermissions(permissions)).containsExactly("/metrics [get]");
     }
 }

@@ -12,7 +12,7 @@ import java.util.concurrent.TimeUnit;
  * <p>The pools are small, to bound the number of results in memory. They use platform threads, which are preempted: a
  * virtual thread that computes for a second blocks all others on its carrier.
  */
-public final class Workers {
+public final class WorkerPools {
 
     private static final int THREADS = Math.max(4, Runtime.getRuntime().availableProcessors());
     private static final Duration KEEP_ALIVE = Duration.ofSeconds(10);
@@ -26,7 +26,7 @@ public final class Workers {
      */
     public static final Executor SHORT_TASKS = newPool("short-");
 
-    private Workers() {}
+    private WorkerPools() {}
 
     private static Executor newPool(String name) {
         ThreadPoolExecutor pool = new ThreadPoolExecutor(
