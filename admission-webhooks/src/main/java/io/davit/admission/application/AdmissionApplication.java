@@ -177,7 +177,7 @@ public class AdmissionApplication {
     PeriodicTask webhookMonitoring(WebhookMonitor monitor, ObjectProvider<PolicyController> controller) {
         return new PeriodicTask("webhook monitoring", Duration.ofSeconds(1), () -> {
             monitor.update();
-            controller.ifAvailable(policies -> policies.observe(monitor.state()));
+            controller.ifAvailable(policies -> policies.notifyIfChanged(monitor.state()));
         });
     }
 
@@ -232,7 +232,7 @@ public class AdmissionApplication {
     PolicyWebhook.Lookups lookups(ClusterClient api, WatchedObjects watched) {
         return new PolicyWebhook.Lookups(
                 watched.knownObjects(),
-                watched::namespace,
+                watched::getNamespace,
                 user -> new AccessReviews(api, user),
                 new ClusterTypes(WatchedObjects.reader(api), Clock.systemUTC()),
                 Owners.forAdmission(new StoredWorkloads(WatchedObjects.reader(api))));
@@ -246,7 +246,7 @@ public class AdmissionApplication {
             ViolationRecorder violations,
             MeterRegistry meters) {
 
-        PolicyWebhook of(Phase phase) {
+        PolicyWebhook forPhase(Phase phase) {
             return new PolicyWebhook(phase, policies, lookups, properties.failurePolicy(), violations, meters);
         }
     }
@@ -258,18 +258,18 @@ public class AdmissionApplication {
 
     @Bean
     PolicyWebhook validatingPolicies(PolicyWebhooks webhooks) {
-        return webhooks.of(Phase.VALIDATING);
+        return webhooks.forPhase(Phase.VALIDATING);
     }
 
     @Bean
     PolicyWebhook mutatingPolicies(PolicyWebhooks webhooks) {
-        return webhooks.of(Phase.MUTATING);
+        return webhooks.forPhase(Phase.MUTATING);
     }
 
     /** Declared after {@link #mutatingPolicies}, because webhooks are registered in the order of their beans. */
     @Bean
     PolicyWebhook reinvokedPolicies(PolicyWebhooks webhooks) {
-        return webhooks.of(Phase.REINVOKED);
+        return webhooks.forPhase(Phase.REINVOKED);
     }
 
     @Bean

@@ -82,9 +82,9 @@ final class BackgroundScan implements Runnable {
                 policies.get(),
                 cluster,
                 watchedObjects.knownObjects(),
-                this::namespace,
+                this::getNamespace,
                 reports,
-                writer == null ? (_, _) -> {} : workloads::add);
+                writer == null ? (_, _) -> {} : workloads::addResults);
         lastReports = reports;
         resultCounts = reports.resultCounts();
         // Reuse gauges across scans: a scrape during a replacement would see a duplicate and fail.
@@ -96,13 +96,13 @@ final class BackgroundScan implements Runnable {
         reports.skippedResources().forEach((resource, reason) -> LOG.warn("The scan skipped {}: {}", resource, reason));
         LOG.info("Scanned {} objects", reports.objectCount());
         if (writer != null) {
-            writer.write(workloads.reports(reports));
+            writer.write(workloads.toReports(reports));
         }
     }
 
-    private ObjectNode namespace(String name) {
+    private ObjectNode getNamespace(String name) {
         try {
-            return watchedObjects.namespace(name);
+            return watchedObjects.getNamespace(name);
         } catch (ApiException deletedDuringScan) {
             return watchedObjects.knownObjects().namespace(name);
         }

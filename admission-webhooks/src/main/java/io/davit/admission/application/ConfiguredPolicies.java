@@ -48,7 +48,7 @@ final class ConfiguredPolicies {
                     manifests.add(new Manifest(
                             bean.name(),
                             1,
-                            PolicyObjects.binding(PolicyObjects.VALIDATING, bean.name(), properties.action())));
+                            PolicyObjects.binding(PolicyObjects.VALIDATING_KIND, bean.name(), properties.action())));
                 }
             }
             List<JavaPolicy> java = Stream.concat(BuiltInPolicies.JAVA_POLICIES.stream(), beans.stream())
@@ -82,9 +82,9 @@ final class ConfiguredPolicies {
         for (Manifest each : valid) {
             Meta meta = Meta.of(each.object());
             if (properties.allowExistingViolations()
-                    && PolicyObjects.isKind(each.object(), PolicyObjects.VALIDATING)
-                    && !meta.annotations().containsKey(PolicyObjects.ALLOW_EXISTING_VIOLATIONS)) {
-                meta.annotation(PolicyObjects.ALLOW_EXISTING_VIOLATIONS, "true");
+                    && PolicyObjects.isKind(each.object(), PolicyObjects.VALIDATING_KIND)
+                    && !meta.annotations().containsKey(PolicyObjects.ALLOW_EXISTING_VIOLATIONS_ANNOTATION)) {
+                meta.annotation(PolicyObjects.ALLOW_EXISTING_VIOLATIONS_ANNOTATION, "true");
             }
         }
         return valid;

@@ -37,10 +37,10 @@ final class ConnectionCheck {
         String namespace = Objects.requireNonNullElse(client.getNamespace(), "default");
         Watchdog watchdog = new Watchdog(client, name, namespace, timeout, Clock.systemUTC());
         long start = System.nanoTime();
-        Optional<String> problem = problem(watchdog);
+        Optional<String> problem = findProblem(watchdog);
         while (problem.isPresent() && System.nanoTime() - start < timeout.toNanos()) {
             Thread.sleep(RETRY_DELAY);
-            problem = problem(watchdog);
+            problem = findProblem(watchdog);
         }
         if (problem.isEmpty()) {
             out.println("The API server calls the webhooks.");
@@ -54,7 +54,7 @@ final class ConnectionCheck {
         return 1;
     }
 
-    private static Optional<String> problem(Watchdog watchdog) {
+    private static Optional<String> findProblem(Watchdog watchdog) {
         try {
             return watchdog.problem();
         } catch (KubernetesClientException e) {

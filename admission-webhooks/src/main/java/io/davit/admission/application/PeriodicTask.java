@@ -20,7 +20,7 @@ final class PeriodicTask implements SmartLifecycle {
     private final String name;
     private final Duration interval;
     private final Runnable task;
-    private final Semaphore triggers = new Semaphore(0);
+    private final Semaphore wakeups = new Semaphore(0);
     private final Duration minBackoff;
     private volatile @Nullable Thread thread;
 
@@ -43,7 +43,7 @@ final class PeriodicTask implements SmartLifecycle {
 
     /** Ends the current or next pause early. */
     void trigger() {
-        triggers.release();
+        wakeups.release();
     }
 
     @Override
@@ -56,11 +56,11 @@ final class PeriodicTask implements SmartLifecycle {
     private void runLoop() {
         try {
             while (isRunning()) {
-                triggers.drainPermits();
+                wakeups.drainPermits();
                 Duration nextDelay = runOnce() ? interval : Collections.min(List.of(interval, RETRY_DELAY));
                 Duration fixed = Collections.min(List.of(nextDelay, minBackoff));
                 Thread.sleep(fixed);
-                var _ = triggers.tryAcquire(nextDelay.minus(fixed).toMillis(), TimeUnit.MILLISECONDS);
+                var _ = wakeups.tryAcquire(nextDelay.minus(fixed).toMillis(), TimeUnit.MILLISECONDS);
             }
         } catch (InterruptedException e) {
             // The application is shutting down.

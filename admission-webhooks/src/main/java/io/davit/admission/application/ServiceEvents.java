@@ -27,7 +27,7 @@ final class ServiceEvents {
                 .build();
     }
 
-    void warning(String reason, String message) {
+    void recordWarning(String reason, String message) {
         events.rateLimitedBy(reason).warning(service, reason, message);
     }
 }

@@ -43,7 +43,7 @@ final class WatchdogApplication {
                 properties.watchdog().patience(),
                 Clock.systemUTC());
         watchdog.onUnregistered(
-                message -> events.warning("WebhooksUnregistered", "Policies are not enforced. " + message));
+                message -> events.recordWarning("WebhooksUnregistered", "Policies are not enforced. " + message));
         return new PeriodicTask("watchdog", properties.watchdog().interval(), watchdog::look);
     }
 }

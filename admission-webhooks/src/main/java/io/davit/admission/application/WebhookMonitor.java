@@ -14,15 +14,15 @@ final class WebhookMonitor {
 
     private static final Duration GRACE_PERIOD = Duration.ofSeconds(15);
 
-    private final Supplier<@Nullable WebhookStatus> webhooks;
+    private final Supplier<@Nullable WebhookStatus> webhookStatus;
     private final ServiceEvents events;
     private final Clock clock;
     private @Nullable Instant failingSince;
     private volatile WebhookState state = new WebhookState.Unknown();
 
-    /** @param webhooks returns null if they are disabled */
-    WebhookMonitor(Supplier<@Nullable WebhookStatus> webhooks, ServiceEvents events, Clock clock) {
-        this.webhooks = webhooks;
+    /** @param webhookStatus returns null if they are disabled */
+    WebhookMonitor(Supplier<@Nullable WebhookStatus> webhookStatus, ServiceEvents events, Clock clock) {
+        this.webhookStatus = webhookStatus;
         this.events = events;
         this.clock = clock;
     }
@@ -33,14 +33,14 @@ final class WebhookMonitor {
 
     /** Returns when the watchdog last unregistered the webhooks, in epoch seconds, or 0. */
     long lastUnregistrationTime() {
-        return Optional.ofNullable(webhooks.get())
+        return Optional.ofNullable(webhookStatus.get())
                 .flatMap(WebhookStatus::lastUnregistered)
                 .map(Instant::getEpochSecond)
                 .orElse(0L);
     }
 
     void update() {
-        WebhookStatus current = webhooks.get();
+        WebhookStatus current = webhookStatus.get();
         if (current == null) {
             state = new WebhookState.Disabled();
         } else if (current.isAvailable()) {
@@ -52,7 +52,7 @@ final class WebhookMonitor {
         } else if (state instanceof WebhookState.Unknown && clock.instant().isAfter(failingSince.plus(GRACE_PERIOD))) {
             current.problem().ifPresent(reason -> {
                 state = new WebhookState.Unavailable(reason);
-                events.warning("WebhookUnavailable", "Policies are not being evaluated: " + reason);
+                events.recordWarning("WebhookUnavailable", "Policies are not being evaluated: " + reason);
             });
         }
     }

@@ -42,7 +42,7 @@ final class Admission {
         this.api = api;
         this.manifests = manifests;
         api.mutation().configure(null);
-        create(CRD_KIND::equals);
+        createObjectsOfKinds(CRD_KIND::equals);
         unknown.createMissingCrds(manifests.stream()
                 .filter(each -> !each.kind().equals(PolicyException.KIND))
                 .toList());
@@ -51,11 +51,11 @@ final class Admission {
         } else {
             createMutatingPolicies();
         }
-        create(KnownObjects.NAMESPACE::equals);
+        createObjectsOfKinds(KnownObjects.NAMESPACE::equals);
     }
 
     private static boolean isMutating(GroupVersionKind kind) {
-        return PolicyObjects.isPolicyOrBinding(kind) && kind.kind().startsWith(PolicyObjects.MUTATING);
+        return PolicyObjects.isPolicyOrBinding(kind) && kind.kind().startsWith(PolicyObjects.MUTATING_KIND);
     }
 
     /** Parameters and lookups are the objects among the manifests, before mutation. */
@@ -71,15 +71,15 @@ final class Admission {
                 KnownObjects.of(withDefaults(read::contains).stream()
                         .map(Manifest::object)
                         .toList()),
-                name -> api.namespace(name).body(),
+                name -> api.ensureNamespace(name).body(),
                 new ClusterTypes(api.reader(), Clock.systemUTC()));
     }
 
     /** Returns the valid manifests of some kinds, with their defaults. */
-    private List<Manifest> withDefaults(Predicate<GroupVersionKind> kinds) {
+    private List<Manifest> withDefaults(Predicate<GroupVersionKind> kindFilter) {
         return manifests.stream()
-                .filter(each -> kinds.test(each.kind()))
-                .flatMap(each -> Stream.of(send(each, true))
+                .filter(each -> kindFilter.test(each.kind()))
+                .flatMap(each -> Stream.of(submitManifest(each, true))
                         .filter(Response::isOk)
                         .map(response -> new Manifest(each.file(), each.line(), response.body())))
                 .toList();
@@ -87,34 +87,34 @@ final class Admission {
 
     private void createMutatingPolicies() {
         Set<GroupVersionKind> parameters = manifests.stream()
-                .filter(each -> PolicyObjects.isKind(each.object(), PolicyObjects.MUTATING))
+                .filter(each -> PolicyObjects.isKind(each.object(), PolicyObjects.MUTATING_KIND))
                 .map(each -> Manifest.kindOf(each.object().at("/spec/paramKind")))
                 // The server would act on these, for example by calling a webhook.
                 .filter(kind -> !Set.of("admissionregistration.k8s.io", "apiregistration.k8s.io")
                         .contains(kind.group()))
                 .collect(Collectors.toSet());
-        create(parameters::contains);
-        create(Admission::isMutating);
+        createObjectsOfKinds(parameters::contains);
+        createObjectsOfKinds(Admission::isMutating);
     }
 
-    private void create(Predicate<GroupVersionKind> kinds) {
+    private void createObjectsOfKinds(Predicate<GroupVersionKind> kindFilter) {
         manifests.stream()
-                .filter(each -> kinds.test(each.kind())
+                .filter(each -> kindFilter.test(each.kind())
                         && !Meta.of(each.object()).name().isEmpty())
-                .forEach(each -> responses.computeIfAbsent(each, any -> send(each, false)));
+                .forEach(each -> responses.computeIfAbsent(each, any -> submitManifest(each, false)));
     }
 
     /** Returns the object as the server would store it, or the reason for rejecting it. */
-    Response of(Manifest manifest) {
-        return responses.computeIfAbsent(manifest, any -> send(manifest, true));
+    Response admit(Manifest manifest) {
+        return responses.computeIfAbsent(manifest, any -> submitManifest(manifest, true));
     }
 
-    private Response send(Manifest manifest, boolean dryRun) {
+    private Response submitManifest(Manifest manifest, boolean dryRun) {
         GroupVersionKind kind = manifest.kind();
         if (kind.equals(PolicyException.KIND)) {
             return Response.accepted(manifest.object());
         }
-        Resource resource = api.resource(kind);
+        Resource resource = api.findResource(kind);
         if (resource == null) {
             return Response.UNKNOWN_KIND;
         }
@@ -125,8 +125,8 @@ final class Admission {
         if (kind.equals(CRD_KIND)) {
             return api.createCrd(object);
         }
-        String namespace = resource.namespaced() ? namespace(object) : "";
-        Response home = namespace.isEmpty() ? Response.accepted(Json.object()) : api.namespace(namespace);
+        String namespace = resource.namespaced() ? namespaceOrDefault(object) : "";
+        Response home = namespace.isEmpty() ? Response.accepted(Json.object()) : api.ensureNamespace(namespace);
         if (!home.isOk()) {
             return home;
         }
@@ -141,7 +141,7 @@ final class Admission {
                 : response;
     }
 
-    static String namespace(ObjectNode object) {
+    static String namespaceOrDefault(ObjectNode object) {
         String namespace = Meta.of(object).namespace();
         return namespace.isEmpty() ? "default" : namespace;
     }
@@ -158,7 +158,7 @@ final class Admission {
             if (target.path("kind").equals(workload.path("kind"))
                     && target.path("name").equals(workload.at("/metadata/name"))
                     && each.kind().kind().equals("HorizontalPodAutoscaler")
-                    && namespace(each.object()).equals(namespace(workload))) {
+                    && namespaceOrDefault(each.object()).equals(namespaceOrDefault(workload))) {
                 spec.put(
                         "replicas",
                         Math.max(1, each.object().at("/spec/minReplicas").asInt(1)));

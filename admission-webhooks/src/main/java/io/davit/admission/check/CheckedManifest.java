@@ -8,9 +8,9 @@ import java.util.List;
 /**
  * A manifest and its findings.
  *
- * @param input false for an entry that only holds warnings about a policy, and does not count as a checked object
+ * @param isInputObject false for an entry that only holds warnings about a policy, and does not count as a checked object
  */
-public record CheckedManifest(Manifest manifest, List<Finding> findings, boolean input) {
+public record CheckedManifest(Manifest manifest, List<Finding> findings, boolean isInputObject) {
 
     public CheckedManifest {
         findings = List.copyOf(findings);
@@ -45,6 +45,6 @@ public record CheckedManifest(Manifest manifest, List<Finding> findings, boolean
                 findings.stream()
                         .map(each -> each.unchecked() ? new Finding(each.policy(), true, each.message(), true) : each)
                         .toList(),
-                input);
+                isInputObject);
     }
 }

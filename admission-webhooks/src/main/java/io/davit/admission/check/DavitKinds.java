@@ -39,7 +39,7 @@ final class DavitKinds {
     static List<GroupVersionKind> similarKinds(GroupVersionKind kind) {
         return Stream.concat(
                         CRDS.keySet().stream(),
-                        Stream.of(PolicyResources.VALIDATING, PolicyResources.MUTATING, PolicyException.KIND))
+                        Stream.of(PolicyResources.VALIDATING_KIND, PolicyResources.MUTATING_KIND, PolicyException.KIND))
                 .filter(each -> each.kind().equalsIgnoreCase(kind.kind()))
                 .toList();
     }

@@ -40,7 +40,7 @@ final class DryRunApiServer implements AutoCloseable {
 
     private static final String CONTENT_TYPE = "Content-Type";
     private static final String FIELD_MANAGER = "check";
-    private static final String JSON = "application/json";
+    private static final String JSON_MEDIA_TYPE = "application/json";
     private static final String CRD_PATH = "/apis/apiextensions.k8s.io/v1/customresourcedefinitions";
     private static final int CONFLICT = 409;
     private static final int NOT_FOUND = 404;
@@ -111,10 +111,10 @@ final class DryRunApiServer implements AutoCloseable {
 
     /** Returns null for an unknown kind. */
     @Nullable
-    Resource resource(GroupVersionKind kind) {
+    Resource findResource(GroupVersionKind kind) {
         Resource resource = resourcesByKind.get(kind);
         if (resource == null) {
-            resource = discover(kind);
+            resource = discoverResource(kind);
             if (resource != null) {
                 resourcesByKind.put(kind, resource);
             }
@@ -135,7 +135,7 @@ final class DryRunApiServer implements AutoCloseable {
         return (path, accept) -> send("GET", path, "Accept", accept, null).body();
     }
 
-    private @Nullable Resource discover(GroupVersionKind kind) {
+    private @Nullable Resource discoverResource(GroupVersionKind kind) {
         String group = kind.group().isEmpty() ? "/api/" : "/apis/" + kind.group() + "/";
         for (JsonNode each : get(group + kind.version()).body().path("resources")) {
             String name = each.path("name").asString("");
@@ -151,7 +151,7 @@ final class DryRunApiServer implements AutoCloseable {
     /** Creates the object as a dry run, or updates it if it exists, and returns it with defaults. */
     Response dryRun(String path, ObjectNode object) {
         String dryRunQuery = "dryRun=All&fieldValidation=Strict";
-        Response created = send("POST", path + "?" + dryRunQuery, CONTENT_TYPE, JSON, object);
+        Response created = send("POST", path + "?" + dryRunQuery, CONTENT_TYPE, JSON_MEDIA_TYPE, object);
         return created.code() == CONFLICT ? apply(path, object, FIELD_MANAGER, dryRunQuery) : created;
     }
 
@@ -167,7 +167,7 @@ final class DryRunApiServer implements AutoCloseable {
     }
 
     /** Returns a namespace, creating it if necessary, because it may exist in the real cluster. */
-    Response namespace(String name) {
+    Response ensureNamespace(String name) {
         Response existing = get("/api/v1/namespaces/" + encodePathSegment(name));
         if (existing.isOk()) {
             return existing;
@@ -210,7 +210,7 @@ final class DryRunApiServer implements AutoCloseable {
     }
 
     Response get(String path) {
-        return send("GET", path, "Accept", JSON, null);
+        return send("GET", path, "Accept", JSON_MEDIA_TYPE, null);
     }
 
     private Response send(String method, String path, String header, String type, @Nullable ObjectNode body) {
@@ -221,7 +221,7 @@ final class DryRunApiServer implements AutoCloseable {
                 .build();
         try {
             HttpResponse<byte[]> response = client.send(request, BodyHandlers.ofByteArray());
-            return new Response(response.statusCode(), body(response));
+            return new Response(response.statusCode(), parseBody(response));
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         } catch (InterruptedException e) {
@@ -231,8 +231,8 @@ final class DryRunApiServer implements AutoCloseable {
     }
 
     /** Parses the body. Some errors, such as that for an unknown group, are plain text. */
-    private static ObjectNode body(HttpResponse<byte[]> response) {
-        return response.headers().firstValue(CONTENT_TYPE).orElse("").startsWith(JSON)
+    private static ObjectNode parseBody(HttpResponse<byte[]> response) {
+        return response.headers().firstValue(CONTENT_TYPE).orElse("").startsWith(JSON_MEDIA_TYPE)
                 ? Json.parseObject(response.body())
                 : Json.object();
     }

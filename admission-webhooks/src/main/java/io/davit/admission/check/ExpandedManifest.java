@@ -17,7 +17,7 @@ record ExpandedManifest(Manifest manifest, List<Manifest> parts) {
     }
 
     /** Consumes the results of the parts, and returns that of the manifest. */
-    CheckedManifest merge(Iterator<CheckedManifest> results) {
+    CheckedManifest mergeResults(Iterator<CheckedManifest> results) {
         List<Finding> findings = new ArrayList<>();
         parts.forEach(_ -> findings.addAll(results.next().findings()));
         return new CheckedManifest(manifest, findings);

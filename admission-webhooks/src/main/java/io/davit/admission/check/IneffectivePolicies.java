@@ -22,7 +22,7 @@ import tools.jackson.databind.node.ObjectNode;
 /** Finds the policies and bindings that would let every object pass because they match nothing. */
 final class IneffectivePolicies {
 
-    private static final String ALL = "*";
+    private static final String WILDCARD = "*";
 
     private final List<Manifest> manifests;
     private final List<ServedResource> servedResources;
@@ -92,8 +92,8 @@ final class IneffectivePolicies {
                 || name.equals("bindings")) {
             return Optional.empty();
         }
-        boolean closed =
-                rule.groups().stream().allMatch(group -> !group.equals(ALL) && unknownKinds.isReservedGroup(group));
+        boolean closed = rule.groups().stream()
+                .allMatch(group -> !group.equals(WILDCARD) && unknownKinds.isReservedGroup(group));
         Optional<ServedResource> servedResource = (closed ? servedResources : inGroups)
                 .stream()
                         .filter(each -> name.equalsIgnoreCase(each.resource().resource())
@@ -110,7 +110,7 @@ final class IneffectivePolicies {
                         resource,
                         quote(rule.groups()),
                         quote(rule.versions()),
-                        rule.scope().equals(ALL) ? "" : " with scope " + rule.scope(),
+                        rule.scope().equals(WILDCARD) ? "" : " with scope " + rule.scope(),
                         servedResource
                                 .map(each -> "; did you mean the %s resource %s in %s?"
                                         .formatted(
@@ -121,7 +121,7 @@ final class IneffectivePolicies {
     }
 
     private static boolean covers(ResourceRule rule, String name, ServedResource served) {
-        return (name.equals(ALL) || name.equals(served.resource().resource()))
+        return (name.equals(WILDCARD) || name.equals(served.resource().resource()))
                 && containsOrWildcard(rule.versions(), served.resource().version())
                 && !rule.scope().equals(served.namespaced() ? "Cluster" : "Namespaced");
     }
@@ -175,12 +175,12 @@ final class IneffectivePolicies {
     }
 
     private static boolean overlap(List<String> one, List<String> other) {
-        return Stream.concat(one.stream(), other.stream()).anyMatch(each -> each.contains(ALL))
+        return Stream.concat(one.stream(), other.stream()).anyMatch(each -> each.contains(WILDCARD))
                 || one.stream().anyMatch(other::contains);
     }
 
     private static boolean containsOrWildcard(List<String> values, String desired) {
-        return values.contains(ALL) || values.contains(desired);
+        return values.contains(WILDCARD) || values.contains(desired);
     }
 
     private static List<String> quote(List<String> values) {

@@ -53,7 +53,7 @@ public final class ManifestCheck implements AutoCloseable {
                         inputs.stream().flatMap(each -> each.parts().stream()).toList())
                 .iterator();
         List<CheckedManifest> checked = new ArrayList<>();
-        inputs.forEach(each -> checked.add(each.merge(parts)));
+        inputs.forEach(each -> checked.add(each.mergeResults(parts)));
         parts.forEachRemaining(checked::add);
         return checked;
     }
@@ -67,10 +67,10 @@ public final class ManifestCheck implements AutoCloseable {
                 unknownKinds,
                 Stream.concat(all.stream(), bindings.stream()).toList());
         List<Manifest> activePolicies = new ArrayList<>();
-        policies.forEach(each -> defaultedPolicy(each, admission.of(each)).ifPresent(activePolicies::add));
+        policies.forEach(each -> defaultedPolicy(each, admission.admit(each)).ifPresent(activePolicies::add));
         List<Manifest> accepted = manifests.stream()
-                .filter(each -> admission.of(each).isOk())
-                .map(each -> withObject(each, admission.of(each).body()))
+                .filter(each -> admission.admit(each).isOk())
+                .map(each -> withObject(each, admission.admit(each).body()))
                 .toList();
         activePolicies.addAll(accepted);
         List<ServedResource> servedResources = api.servedResources();
@@ -84,7 +84,8 @@ public final class ManifestCheck implements AutoCloseable {
                 servedResources);
         return Stream.concat(
                         manifests.stream()
-                                .map(each -> new CheckedManifest(each, findings(each, admission.of(each), evaluation))),
+                                .map(each -> new CheckedManifest(
+                                        each, collectFindings(each, admission.admit(each), evaluation))),
                         new IneffectivePolicies(activePolicies, servedResources, unknownKinds).warnings().stream())
                 .toList();
     }
@@ -97,10 +98,10 @@ public final class ManifestCheck implements AutoCloseable {
 
     /** Returns a policy, binding or parameter with its defaults, which affect its meaning. */
     private Optional<Manifest> defaultedPolicy(Manifest policy, Response response) {
-        if (api.resource(policy.kind()) == null || unknownKinds.hasPlaceholder(policy.kind())) {
+        if (api.findResource(policy.kind()) == null || unknownKinds.hasPlaceholder(policy.kind())) {
             PolicyFiles.rejectMisspelled(policy);
             if (!response.isOk()) {
-                Finding finding = unknownKinds.finding(policy.kind());
+                Finding finding = unknownKinds.unknownKindFinding(policy.kind());
                 if (finding.rejected() && !unknownKinds.hasPlaceholder(policy.kind())) {
                     throw policy.rejection(finding.message());
                 }
@@ -113,13 +114,13 @@ public final class ManifestCheck implements AutoCloseable {
         return Optional.of(withObject(policy, response.body()));
     }
 
-    private List<Finding> findings(Manifest manifest, Response response, Evaluation evaluation) {
+    private List<Finding> collectFindings(Manifest manifest, Response response, Evaluation evaluation) {
         if (manifest.kind().equals(PolicyException.KIND)) {
             return List.of();
         }
-        Resource resource = api.resource(manifest.kind());
+        Resource resource = api.findResource(manifest.kind());
         if (resource == null) {
-            return List.of(unknownKinds.finding(manifest.kind()));
+            return List.of(unknownKinds.unknownKindFinding(manifest.kind()));
         }
         List<Finding> findings = new ArrayList<>();
         ObjectNode object = response.body();
@@ -130,7 +131,7 @@ public final class ManifestCheck implements AutoCloseable {
                     + (response.isOk() ? "" : " (" + response.message() + ")")));
             if (!response.isOk()) {
                 object = manifest.object().deepCopy();
-                Meta.of(object).namespace(resource.namespaced() ? Admission.namespace(object) : "");
+                Meta.of(object).namespace(resource.namespaced() ? Admission.namespaceOrDefault(object) : "");
             }
         } else if (!response.isOk()) {
             return List.of(
@@ -140,7 +141,7 @@ public final class ManifestCheck implements AutoCloseable {
         }
         evaluation.policies().validate(createRequest(resource.resource(), object), evaluation.knownObjects()).stream()
                 .flatMap(result -> result.nonExemptViolations().stream()
-                        .map(each -> each.message().contains(ImageVerifier.OFFLINE)
+                        .map(each -> each.message().contains(ImageVerifier.OFFLINE_MESSAGE)
                                         && evaluation
                                                 .policies()
                                                 .imagePolicyNames()
@@ -155,7 +156,7 @@ public final class ManifestCheck implements AutoCloseable {
 
     private ReviewedRequest createRequest(GroupVersionResource resource, ObjectNode object) {
         return ReviewedRequest.forCreate(
-                resource, object, namespace -> api.namespace(namespace).body());
+                resource, object, namespace -> api.ensureNamespace(namespace).body());
     }
 
     /** Names the policies for which a cluster would convert the object to another version. */

@@ -59,7 +59,7 @@ public final class MutationCheck {
         return String.join(
                 " ",
                 manifest.kind().toString(),
-                Admission.namespace(manifest.object()),
+                Admission.namespaceOrDefault(manifest.object()),
                 meta.name(),
                 meta.generateName());
     }
@@ -70,7 +70,7 @@ public final class MutationCheck {
                     api,
                     new UnknownKinds(api),
                     Stream.concat(context.stream(), objects.stream()).toList());
-            return objects.stream().map(admission::of).toList();
+            return objects.stream().map(admission::admit).toList();
         }
     }
 

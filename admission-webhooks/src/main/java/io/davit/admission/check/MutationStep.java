@@ -38,16 +38,16 @@ final class MutationStep implements AdmissionStep {
                 .flatMap(each -> PolicyException.of(each).policies().stream())
                 .collect(Collectors.toSet());
         return manifests.stream()
-                .filter(each -> PolicyObjects.isKind(each.object(), PolicyObjects.MUTATING))
+                .filter(each -> PolicyObjects.isKind(each.object(), PolicyObjects.MUTATING_KIND))
                 .map(each -> Meta.of(each.object()))
                 .anyMatch(policy -> excepted.contains(policy.name())
-                        || policy.annotations().containsKey(PolicyObjects.POD_TEMPLATES)
-                        || policy.annotations().containsKey(PolicyObjects.LOOKUPS));
+                        || policy.annotations().containsKey(PolicyObjects.POD_TEMPLATES_ANNOTATION)
+                        || policy.annotations().containsKey(PolicyObjects.LOOKUPS_ANNOTATION));
     }
 
-    /** @param other null to mutate nothing */
-    void configure(@Nullable Setup other) {
-        setup = other;
+    /** @param newSetup null to mutate nothing */
+    void configure(@Nullable Setup newSetup) {
+        setup = newSetup;
     }
 
     boolean isConfigured() {

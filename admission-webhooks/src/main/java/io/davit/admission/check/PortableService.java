@@ -51,7 +51,7 @@ final class PortableService {
         try {
             CheckableKind kind = CheckableKind.of(KIND).orElseThrow();
             ObjectNode allocated = kind.withDefaults(response.body());
-            ServiceAllocation.create(allocated, new AnyRange());
+            ServiceAllocation.allocateOnCreate(allocated, new AnyRange());
             return Response.accepted(kind.validate(allocated));
         } catch (ApiException e) {
             return Response.rejected(e.message());

@@ -27,7 +27,7 @@ import tools.jackson.databind.node.ObjectNode;
  */
 final class UnknownKinds {
 
-    private static final GroupVersionKind KUBECONFIG = new GroupVersionKind("", "v1", "Config");
+    private static final GroupVersionKind KUBECONFIG_KIND = new GroupVersionKind("", "v1", "Config");
 
     private final DryRunApiServer api;
     private final List<ServedResource> builtInResources;
@@ -62,7 +62,7 @@ final class UnknownKinds {
     /** Creates a CRD for each custom resource that has none: Davit's own, or else a placeholder. */
     void createMissingCrds(Collection<Manifest> manifests) {
         Map<String, List<Manifest>> unknown = manifests.stream()
-                .filter(each -> !isReservedGroup(each.kind().group()) && api.resource(each.kind()) == null)
+                .filter(each -> !isReservedGroup(each.kind().group()) && api.findResource(each.kind()) == null)
                 .collect(Collectors.groupingBy(each -> key(each.kind()), LinkedHashMap::new, Collectors.toList()));
         if (unknown.isEmpty()) {
             return;
@@ -183,9 +183,9 @@ final class UnknownKinds {
     }
 
     /** Returns the finding for a kind that the server does not serve, even with the placeholders. */
-    Finding finding(GroupVersionKind kind) {
+    Finding unknownKindFinding(GroupVersionKind kind) {
         String unknown = "unknown kind " + kind.kind() + " in " + kind.apiVersion();
-        if (kind.equals(KUBECONFIG)) {
+        if (kind.equals(KUBECONFIG_KIND)) {
             return Finding.notChecked("it is a kubeconfig file");
         }
         boolean isDavitKind = kind.group().equals(DavitKinds.GROUP);

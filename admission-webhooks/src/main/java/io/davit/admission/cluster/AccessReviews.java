@@ -29,7 +29,7 @@ public record AccessReviews(ClusterClient api, ObjectNode user) implements Autho
         switch (attributes) {
             case Path path ->
                 spec.putObject("nonResourceAttributes").put("path", path.path()).put("verb", path.verb());
-            case Resource resource -> describe(resource, spec.putObject("resourceAttributes"));
+            case Resource resource -> writeResourceAttributes(resource, spec.putObject("resourceAttributes"));
         }
         try {
             SubjectAccessReviewStatus status = api.send(
@@ -48,7 +48,7 @@ public record AccessReviews(ClusterClient api, ObjectNode user) implements Autho
         }
     }
 
-    private static void describe(Resource resource, ObjectNode into) {
+    private static void writeResourceAttributes(Resource resource, ObjectNode into) {
         into.put("verb", resource.verb())
                 .put("group", resource.group())
                 .put("version", "*")

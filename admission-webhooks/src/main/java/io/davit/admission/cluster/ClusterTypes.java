@@ -24,8 +24,8 @@ import tools.jackson.databind.node.ObjectNode;
 public final class ClusterTypes implements MutatingPolicyChain.Types {
 
     private static final Duration CACHE_TTL = Duration.ofMinutes(1);
-    private static final Schema METADATA =
-            Objects.requireNonNull(BuiltInSchemas.of(new GroupVersionKind("meta.k8s.io", "v1", "PartialObjectMetadata"))
+    private static final Schema METADATA_SCHEMA = Objects.requireNonNull(
+            BuiltInSchemas.schemaFor(new GroupVersionKind("meta.k8s.io", "v1", "PartialObjectMetadata"))
                     .property("metadata"));
 
     private final ClusterReader cluster;
@@ -40,9 +40,9 @@ public final class ClusterTypes implements MutatingPolicyChain.Types {
     }
 
     @Override
-    public Optional<Type> of(MatchedVersion version) {
+    public Optional<Type> typeOf(MatchedVersion version) {
         if (KindCodec.of(version.kind()) != null) {
-            return Optional.of(Type.builtIn(BuiltInSchemas.of(version.kind())));
+            return Optional.of(Type.builtIn(BuiltInSchemas.schemaFor(version.kind())));
         }
         CachedType cached = cache.get(version.resource());
         if (cached != null && cached.loadedAt().plus(CACHE_TTL).isAfter(clock.instant())) {
@@ -62,7 +62,7 @@ public final class ClusterTypes implements MutatingPolicyChain.Types {
                     .filter(each -> each.path("name").asString("").equals(resource.version()))
                     .map(each -> each.at("/schema/openAPIV3Schema"))
                     .filter(JsonNode::isObject)
-                    .map(schema -> Type.custom(Schema.read((ObjectNode) schema), METADATA, false))
+                    .map(schema -> Type.custom(Schema.read((ObjectNode) schema), METADATA_SCHEMA, false))
                     .findFirst();
         } catch (ClusterReader.RequestFailedException e) {
             if (e.isNotFound()) {

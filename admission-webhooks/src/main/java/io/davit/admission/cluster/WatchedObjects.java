@@ -124,7 +124,8 @@ public final class WatchedObjects implements AutoCloseable {
         });
         watch(required);
         List.copyOf(knownObjects.evicted()).forEach(each -> budget.markSynced(each.kind()));
-        budget.restore((collection, action) -> ServedResource.of(collection.kind(), ServedResource.discover(cluster))
+        budget.reloadEvicted((collection, action) -> ServedResource.of(
+                        collection.kind(), ServedResource.discover(cluster))
                 .ifPresent(resource -> cluster.list(resource, collection.namespace(), object -> {
                     Meta.of(object).node().remove("managedFields");
                     action.accept(object);
@@ -132,7 +133,7 @@ public final class WatchedObjects implements AutoCloseable {
     }
 
     /** Stops all other watches, and drops the objects that only they cached. */
-    public synchronized void retain(Set<RequiredObjects> required) {
+    public synchronized void retainWatches(Set<RequiredObjects> required) {
         for (RequiredObjects each : List.copyOf(watches.keySet())) {
             if (!required.contains(each)) {
                 // A narrower watch takes over before the wider one ends.
@@ -145,12 +146,12 @@ public final class WatchedObjects implements AutoCloseable {
                     LOG.warn("Failed to narrow the watch of kind {}: {}", each.kind(), e.getMessage());
                     continue;
                 }
-                stop(each);
+                stopWatch(each);
             }
         }
     }
 
-    private void stop(RequiredObjects objects) {
+    private void stopWatch(RequiredObjects objects) {
         Informer<?> watch = watches.remove(objects);
         if (watch != null) {
             watch.close();
@@ -178,26 +179,26 @@ public final class WatchedObjects implements AutoCloseable {
                 path,
                 GenericKubernetesResource.class,
                 WatchedObjects::withoutManagedFields,
-                change -> store(resource, change.object(), change.after() == null));
+                change -> updateCache(resource, change.object(), change.after() == null));
         watches.put(objects, watch);
         try {
             watch.start()
                     .orTimeout(INITIAL_SYNC_TIMEOUT.toSeconds(), TimeUnit.SECONDS)
                     .join();
         } catch (CompletionException e) {
-            stop(objects);
+            stopWatch(objects);
             if (!suspendedUntil.containsKey(objects.kind())) {
                 throw new ClusterReader.RequestFailedException(0, path + " cannot be watched: " + watch.problem());
             }
         }
     }
 
-    private void store(ServedResource resource, GenericKubernetesResource read, boolean deleted) {
+    private void updateCache(ServedResource resource, GenericKubernetesResource received, boolean deleted) {
         byte[] json;
         try {
-            json = api.toTree(read).toString().getBytes(StandardCharsets.UTF_8);
+            json = api.toTree(received).toString().getBytes(StandardCharsets.UTF_8);
         } finally {
-            stripToIdentity(read);
+            stripToIdentity(received);
         }
         ObjectNode object = resource.withTypeMeta(Json.parseObject(json));
         if (deleted) {
@@ -205,7 +206,7 @@ public final class WatchedObjects implements AutoCloseable {
         } else {
             budget.put(object);
         }
-        budget.untrackedKinds().forEach(this::suspend);
+        budget.untrackedKinds().forEach(this::suspendWatches);
         listener.run();
     }
 
@@ -219,9 +220,9 @@ public final class WatchedObjects implements AutoCloseable {
         object.setAdditionalProperties(Map.of());
     }
 
-    private void suspend(GroupVersionKind kind) {
+    private void suspendWatches(GroupVersionKind kind) {
         suspendedUntil.putIfAbsent(kind, clock.instant().plus(UNTRACKED_RETRY_INTERVAL));
-        watches.keySet().stream().filter(each -> each.kind().equals(kind)).forEach(this::stop);
+        watches.keySet().stream().filter(each -> each.kind().equals(kind)).forEach(this::stopWatch);
     }
 
     private static GenericKubernetesResource withoutManagedFields(GenericKubernetesResource object) {
@@ -234,7 +235,7 @@ public final class WatchedObjects implements AutoCloseable {
      *
      * @throws ApiException if the namespace does not exist
      */
-    public ObjectNode namespace(String name) {
+    public ObjectNode getNamespace(String name) {
         ObjectNode watched = knownObjects.get(KnownObjects.NAMESPACE, "", name);
         if (watched != null) {
             return watched;

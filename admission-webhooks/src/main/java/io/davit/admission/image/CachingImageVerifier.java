@@ -34,8 +34,8 @@ import tools.jackson.databind.JsonNode;
 public final class CachingImageVerifier implements ImageVerifier, AutoCloseable {
 
     private static final int WORKERS = 8;
-    private static final int MAX_QUEUED = 256;
-    private static final int MAX_CACHED = 5_000;
+    private static final int MAX_QUEUED_VERIFICATIONS = 256;
+    private static final int MAX_CACHED_RESULTS = 5_000;
 
     private final RegistryTransport transport;
     private final PullSecrets secrets;
@@ -62,7 +62,7 @@ public final class CachingImageVerifier implements ImageVerifier, AutoCloseable 
 
     private static Caffeine<Object, Object> newCacheBuilder(InstantSource clock) {
         return Caffeine.newBuilder()
-                .maximumSize(MAX_CACHED)
+                .maximumSize(MAX_CACHED_RESULTS)
                 .ticker(() -> TimeUnit.MILLISECONDS.toNanos(clock.millis()));
     }
 
@@ -90,11 +90,14 @@ public final class CachingImageVerifier implements ImageVerifier, AutoCloseable 
                         WORKERS,
                         0,
                         TimeUnit.SECONDS,
-                        new LinkedBlockingQueue<>(MAX_QUEUED),
+                        new LinkedBlockingQueue<>(MAX_QUEUED_VERIFICATIONS),
                         Thread.ofVirtual().name("image-verification").factory()));
         long startTime = clock.millis();
         try {
-            return attempts.get(key, (_, _) -> CompletableFuture.supplyAsync(() -> attempt(key, startTime), executor))
+            return attempts.get(
+                            key,
+                            (_, _) ->
+                                    CompletableFuture.supplyAsync(() -> attemptVerification(key, startTime), executor))
                     .thenApply(Attempt::result);
         } catch (RejectedExecutionException e) {
             return failed("too many images of this registry are being verified; try again");
@@ -106,21 +109,21 @@ public final class CachingImageVerifier implements ImageVerifier, AutoCloseable 
     }
 
     /** Tags move and failures get fixed, but the result of a slow attempt must last until the client retries. */
-    private Attempt attempt(Key key, long startTime) {
-        Verification result = fetch(key);
+    private Attempt attemptVerification(Key key, long startTime) {
+        Verification result = verifyWithRegistry(key);
         return new Attempt(
                 result, clock.instant().plusMillis(Math.clamp(10 * (clock.millis() - startTime), 1_000, 30_000)));
     }
 
-    private Verification fetch(Key key) {
-        ImageRepository repository =
-                new ImageRepository(transport, key.image(), () -> secrets.authorizations(key.image(), key.scope()));
+    private Verification verifyWithRegistry(Key key) {
+        ImageRepository repository = new ImageRepository(
+                transport, key.image(), () -> secrets.authorizationHeaders(key.image(), key.scope()));
         try {
-            String digest = repository.digest();
+            String digest = repository.resolveDigest();
             Key pinned = new Key(key.image().withDigest(digest), key.signers(), key.scope());
             Verification verified = new Verification.Verified(digest);
             if (verifiedDigests.getIfPresent(pinned) == null) {
-                Optional<String> failure = CosignSignatures.failure(repository, digest, key.signers());
+                Optional<String> failure = CosignSignatures.findVerificationError(repository, digest, key.signers());
                 if (failure.isPresent()) {
                     return new Verification.Failed(failure.get());
                 }

@@ -33,19 +33,19 @@ public final class ImageRule {
 
     /** Reads the rule, and records its errors in the section. */
     public ImageRule(Section rule) {
-        images = globs(rule, "images");
+        images = parseGlobs(rule, "images");
         if (images.isEmpty()) {
             rule.errors().required(rule.at("images"), "specify patterns such as ghcr.io/acme/*, or * for all images");
         }
-        included = anyOf(images);
-        excluded = anyOf(globs(rule, "excludeImages"));
-        signers = signersIn(rule);
+        included = compileGlobs(images);
+        excluded = compileGlobs(parseGlobs(rule, "excludeImages"));
+        signers = parseSigners(rule);
         pinsDigests = rule.flag("pinDigest");
         rule.end();
     }
 
     /** Rejects a pattern that no normalized name can match, because it would silently verify nothing. */
-    private static List<String> globs(Section rule, String field) {
+    private static List<String> parseGlobs(Section rule, String field) {
         List<String> globs = rule.texts(field);
         for (String glob : globs) {
             boolean possible = Stream.of("x", "x/x", "1", "library/x")
@@ -64,13 +64,13 @@ public final class ImageRule {
         return globs;
     }
 
-    private static Pattern anyOf(List<String> globs) {
+    private static Pattern compileGlobs(List<String> globs) {
         return Pattern.compile(globs.stream()
                 .map(glob -> Pattern.quote(glob).replace("\\*", ".*"))
                 .collect(Collectors.joining("|")));
     }
 
-    private static List<Signer> signersIn(Section rule) {
+    private static List<Signer> parseSigners(Section rule) {
         List<Signer> signers = new ArrayList<>();
         List<String> keys = rule.texts("publicKeys");
         for (int i = 0; i < keys.size(); i++) {

@@ -11,7 +11,7 @@ import tools.jackson.databind.JsonNode;
 public interface ImageVerifier {
 
     /** The reason with which verification fails outside the webhook service. */
-    String OFFLINE = "only the webhook service verifies signatures";
+    String OFFLINE_MESSAGE = "only the webhook service verifies signatures";
 
     /** Starts to verify an image of a pod. */
     CompletableFuture<Verification> verify(
@@ -23,7 +23,7 @@ public interface ImageVerifier {
     }
 
     static ImageVerifier offline() {
-        return failing(_ -> OFFLINE);
+        return failing(_ -> OFFLINE_MESSAGE);
     }
 
     /** Returns a verifier that contacts no registry, and fails every image. */

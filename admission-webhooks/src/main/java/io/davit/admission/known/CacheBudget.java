@@ -60,7 +60,7 @@ public final class CacheBudget {
     }
 
     public synchronized void put(ObjectNode object) {
-        RequiredObjects collection = collection(object);
+        RequiredObjects collection = collectionOf(object);
         if (untrackedKinds.contains(collection.kind())) {
             return;
         }
@@ -81,7 +81,7 @@ public final class CacheBudget {
     }
 
     public synchronized void remove(ObjectNode object) {
-        RequiredObjects collection = collection(object);
+        RequiredObjects collection = collectionOf(object);
         Usage usage = collections.get(collection);
         if (usage != null) {
             String name = Meta.of(object).name();
@@ -170,9 +170,9 @@ public final class CacheBudget {
      *
      * @param lister passes the objects of a collection to an action
      */
-    public void restore(BiConsumer<RequiredObjects, Consumer<ObjectNode>> lister) {
+    public void reloadEvicted(BiConsumer<RequiredObjects, Consumer<ObjectNode>> lister) {
         for (RequiredObjects each : List.copyOf(knownObjects.evicted())) {
-            if (reserve(each)) {
+            if (tryReserve(each)) {
                 lister.accept(each, this::putIfCurrent);
                 completeRestore(each);
             }
@@ -180,7 +180,7 @@ public final class CacheBudget {
     }
 
     /** Leaves a tenth of the budget free, so that the next write does not evict the collection again. */
-    private synchronized boolean reserve(RequiredObjects collection) {
+    private synchronized boolean tryReserve(RequiredObjects collection) {
         Usage usage = collections.get(collection);
         if (usage != null && !usage.cached && estimatedBytes() + usage.bytes <= maxBytes - maxBytes / 10) {
             usage.cached = true;
@@ -191,7 +191,7 @@ public final class CacheBudget {
 
     /** Any other version is either outdated or still to be reported by the watch. */
     private synchronized void putIfCurrent(ObjectNode object) {
-        Usage usage = collections.get(collection(object));
+        Usage usage = collections.get(collectionOf(object));
         Entry entry = usage == null || !usage.cached
                 ? null
                 : usage.entries.get(Meta.of(object).name());
@@ -216,7 +216,7 @@ public final class CacheBudget {
                                 .size();
     }
 
-    private static RequiredObjects collection(ObjectNode object) {
+    private static RequiredObjects collectionOf(ObjectNode object) {
         return new RequiredObjects(Manifest.kindOf(object), Meta.of(object).namespace());
     }
 

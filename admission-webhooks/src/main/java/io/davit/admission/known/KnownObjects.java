@@ -145,24 +145,24 @@ public final class KnownObjects {
                                     each, (any, keys) -> keys.remove(key) && keys.isEmpty() ? null : keys));
                 }
                 if (object != null) {
-                    add(index, entries, key, object);
+                    addToIndex(index, entries, key, object);
                 }
             });
         }
 
         synchronized List<ObjectNode> find(Index index, String key) {
-            return indexes.computeIfAbsent(index, this::build).getOrDefault(key, Set.of()).stream()
+            return indexes.computeIfAbsent(index, this::buildIndex).getOrDefault(key, Set.of()).stream()
                     .map(objects::get)
                     .toList();
         }
 
-        private Map<String, Set<String>> build(Index index) {
+        private Map<String, Set<String>> buildIndex(Index index) {
             Map<String, Set<String>> entries = new HashMap<>();
-            objects.forEach((key, object) -> add(index, entries, key, object));
+            objects.forEach((key, object) -> addToIndex(index, entries, key, object));
             return entries;
         }
 
-        private static void add(Index index, Map<String, Set<String>> entries, String key, ObjectNode object) {
+        private static void addToIndex(Index index, Map<String, Set<String>> entries, String key, ObjectNode object) {
             index.keys()
                     .apply(object)
                     .forEach(each -> entries.computeIfAbsent(each, any -> new TreeSet<>())

@@ -20,7 +20,7 @@ import tools.jackson.databind.node.ObjectNode;
 public record ParamResolver(KnownObjects suppliedParams, KnownObjects clusterObjects) implements ParamSource {
 
     @Override
-    public ParamLister of(ParamKind paramKind) {
+    public ParamLister listerFor(ParamKind paramKind) {
         GroupVersionKind kind = paramKind.kind();
         return (reference, namespace) -> {
             String location = reference.resolveNamespace(isNamespaced(kind, reference), namespace);

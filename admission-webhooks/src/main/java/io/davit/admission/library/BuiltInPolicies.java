@@ -80,11 +80,11 @@ public final class BuiltInPolicies {
                         policyWithBinding(name, Action.Deny).stream(), exampleParameters(name).stream())
                 .map(object -> new Manifest(name, 1, object))
                 .toList();
-        List<Manifest> bad = new ArrayList<>(read(name + "/bad.yaml"));
+        List<Manifest> bad = new ArrayList<>(readManifests(name + "/bad.yaml"));
         if (name.equals(RESTRICTED)) {
-            bad.addAll(read(BASELINE + "/bad.yaml"));
+            bad.addAll(readManifests(BASELINE + "/bad.yaml"));
         }
-        return new TestedPolicy(name, manifests, read(name + "/good.yaml"), bad, List.of());
+        return new TestedPolicy(name, manifests, readManifests(name + "/good.yaml"), bad, List.of());
     }
 
     /**
@@ -117,7 +117,7 @@ public final class BuiltInPolicies {
 
     /** Leaves the baseline's validations to its own policy, so that each violation is reported once. */
     private static void omitBaseline(ObjectNode restricted) {
-        JsonNode baseline = policy(BASELINE).at("/spec/validations");
+        JsonNode baseline = readPolicy(BASELINE).at("/spec/validations");
         restricted
                 .withArray("/spec/validations")
                 .removeIf(each -> baseline.valueStream().anyMatch(each::equals));
@@ -162,7 +162,7 @@ public final class BuiltInPolicies {
         if (javaPolicy(name).isPresent()) {
             return List.of(binding(name, action));
         }
-        return List.of(policy(name), binding(name, action));
+        return List.of(readPolicy(name), binding(name, action));
     }
 
     private static Optional<JavaPolicy> javaPolicy(String name) {
@@ -170,7 +170,7 @@ public final class BuiltInPolicies {
     }
 
     private static ObjectNode binding(String name, Action action) {
-        ObjectNode binding = PolicyObjects.binding(PolicyObjects.VALIDATING, name, action);
+        ObjectNode binding = PolicyObjects.binding(PolicyObjects.VALIDATING_KIND, name, action);
         ObjectNode spec = binding.withObjectProperty("spec");
         ArrayNode system = spec.putObject("matchResources")
                 .putObject("namespaceSelector")
@@ -198,7 +198,9 @@ public final class BuiltInPolicies {
 
     /** Returns the ConfigMap with an example of the policy's parameter. */
     private static Optional<ObjectNode> exampleParameters(String name) {
-        return read(name + "/params.yaml").stream().map(Manifest::object).findFirst();
+        return readManifests(name + "/params.yaml").stream()
+                .map(Manifest::object)
+                .findFirst();
     }
 
     /** Returns the policy's description. */
@@ -212,12 +214,12 @@ public final class BuiltInPolicies {
     }
 
     /** Reads a policy. One without match constraints gets those for pods, and the common variables. */
-    private static ObjectNode policy(String name) {
-        ObjectNode policy = read(name + "/policy.yaml").getFirst().object();
+    private static ObjectNode readPolicy(String name) {
+        ObjectNode policy = readManifests(name + "/policy.yaml").getFirst().object();
         ObjectNode spec = policy.withObjectProperty("spec");
         if (!spec.has("matchConstraints")) {
             ObjectNode base =
-                    name.equals(RESTRICTED) ? policy(BASELINE).withObjectProperty("spec") : podMatchConstraints();
+                    name.equals(RESTRICTED) ? readPolicy(BASELINE).withObjectProperty("spec") : podMatchConstraints();
             spec = PolicySource.extend(base, spec);
             policy.set("spec", spec);
         }
@@ -233,7 +235,7 @@ public final class BuiltInPolicies {
         }
     }
 
-    private static List<Manifest> read(String file) {
+    private static List<Manifest> readManifests(String file) {
         return Manifests.read(file, readResource(file));
     }
 

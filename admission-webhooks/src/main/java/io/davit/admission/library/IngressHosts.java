@@ -18,8 +18,8 @@ import tools.jackson.databind.node.ObjectNode;
  */
 final class IngressHosts implements JavaPolicy {
 
-    private static final GroupVersionKind INGRESS = new GroupVersionKind("networking.k8s.io", "v1", "Ingress");
-    private static final KnownObjects.Index BY_HOST = new KnownObjects.Index(INGRESS, IngressHosts::hosts);
+    private static final GroupVersionKind INGRESS_KIND = new GroupVersionKind("networking.k8s.io", "v1", "Ingress");
+    private static final KnownObjects.Index HOST_INDEX = new KnownObjects.Index(INGRESS_KIND, IngressHosts::hosts);
 
     @Override
     public String name() {
@@ -33,12 +33,12 @@ final class IngressHosts implements JavaPolicy {
 
     @Override
     public GroupVersionResource resource() {
-        return INGRESS.groupVersion().resource("ingresses");
+        return INGRESS_KIND.groupVersion().resource("ingresses");
     }
 
     @Override
     public Set<GroupVersionKind> reads() {
-        return Set.of(INGRESS);
+        return Set.of(INGRESS_KIND);
     }
 
     /** The message omits the other namespace, which the user may not be allowed to see. */
@@ -48,7 +48,7 @@ final class IngressHosts implements JavaPolicy {
         String namespace = Meta.of(ingress).namespace();
         return hosts(ingress).stream()
                 .filter(host -> !before.contains(host))
-                .filter(host -> knownObjects.find(BY_HOST, host).stream()
+                .filter(host -> knownObjects.find(HOST_INDEX, host).stream()
                         .anyMatch(other -> !Meta.of(other).namespace().equals(namespace)))
                 .map(host -> "the host " + host + " is already used by an Ingress in another namespace")
                 .toList();

@@ -22,14 +22,14 @@ import java.util.stream.Stream;
  * @param manifests the policies, bindings, parameters, and the CRDs that the examples need
  * @param goodExamples objects that pass all the policies
  * @param badExamples objects that each violate at least one policy
- * @param expected what the mutating policies make of good objects
+ * @param expectedObjects what the mutating policies make of good objects
  */
 public record TestedPolicy(
         String name,
         List<Manifest> manifests,
         List<Manifest> goodExamples,
         List<Manifest> badExamples,
-        List<Manifest> expected) {
+        List<Manifest> expectedObjects) {
 
     private static final String GOOD = "good";
     private static final String BAD = "bad";
@@ -59,7 +59,9 @@ public record TestedPolicy(
             List<TestedPolicy> all = new ArrayList<>();
             for (Path each : found.filter(Files::isDirectory).sorted().toList()) {
                 TestedPolicy policy = read(each);
-                if (!policy.goodExamples.isEmpty() || !policy.badExamples.isEmpty() || !policy.expected.isEmpty()) {
+                if (!policy.goodExamples.isEmpty()
+                        || !policy.badExamples.isEmpty()
+                        || !policy.expectedObjects.isEmpty()) {
                     all.add(policy);
                 }
             }

@@ -11,7 +11,7 @@ import tools.jackson.databind.node.ObjectNode;
 /** Accounts for every document of the input: each is either a manifest or skipped for a stated reason. */
 public final class Documents {
 
-    private static final String LIST = "List";
+    private static final String LIST_KIND = "List";
     private static final List<String> TYPE_FIELDS = List.of("apiVersion", "kind");
 
     private final List<Manifest> manifests = new ArrayList<>();
@@ -79,20 +79,20 @@ public final class Documents {
     }
 
     private void add(String file, YamlBody document) {
-        if (!document.duplicates().isEmpty() && resemblesObject(document.root())) {
-            String reason = "has duplicate keys: " + String.join(", ", document.duplicates());
+        if (!document.duplicateKeyErrors().isEmpty() && resemblesObject(document.root())) {
+            String reason = "has duplicate keys: " + String.join(", ", document.duplicateKeyErrors());
             skip(new SkippedDocument(file, document.line(), reason, true));
         } else if (!document.root().isNull()) {
-            collect(file, document.line(), document.root(), false);
+            collectManifests(file, document.line(), document.root(), false);
         }
     }
 
-    private void collect(String file, int line, JsonNode node, boolean item) {
+    private void collectManifests(String file, int line, JsonNode node, boolean item) {
         if (node instanceof ObjectNode object && missingFields(object).isEmpty()) {
             String kind = object.path("kind").asString("");
-            if (kind.endsWith(LIST)
+            if (kind.endsWith(LIST_KIND)
                     && (object.path("items").isArray() || object.path("items").isNull())) {
-                object.path("items").forEach(each -> collect(file, line, withTypeMeta(each, object), true));
+                object.path("items").forEach(each -> collectManifests(file, line, withTypeMeta(each, object), true));
             } else {
                 add(new Manifest(file, line, object));
             }
@@ -111,9 +111,11 @@ public final class Documents {
     /** The items of a typed list, such as a PodList, may omit {@code apiVersion} and {@code kind}. */
     private static JsonNode withTypeMeta(JsonNode item, ObjectNode list) {
         String kind = list.path("kind").asString("");
-        if (item instanceof ObjectNode object && TYPE_FIELDS.stream().noneMatch(object::has) && !kind.equals(LIST)) {
+        if (item instanceof ObjectNode object
+                && TYPE_FIELDS.stream().noneMatch(object::has)
+                && !kind.equals(LIST_KIND)) {
             object.set("apiVersion", list.get("apiVersion"));
-            object.put("kind", kind.substring(0, kind.length() - LIST.length()));
+            object.put("kind", kind.substring(0, kind.length() - LIST_KIND.length()));
         }
         return item;
     }

@@ -71,7 +71,7 @@ final class Kustomization {
         return parse(file).map(root -> {
             Kustomization kustomization = new Kustomization(file);
             kustomization.component = root.path("kind").asString("").equals("Component");
-            kustomization.collect(file, root, false);
+            kustomization.collectReferences(file, root, false);
             return kustomization;
         });
     }
@@ -89,7 +89,7 @@ final class Kustomization {
     }
 
     /** @param input whether the resources configure a plugin instead of being objects */
-    private void collect(Path from, JsonNode root, boolean input) {
+    private void collectReferences(Path from, JsonNode root, boolean input) {
         root.forEachEntry((field, value) -> {
             if (RESOURCE_FIELDS.contains(field)) {
                 value.forEach(each -> followReference(from, each.asString(""), input));
@@ -151,7 +151,7 @@ final class Kustomization {
         } else if (toRealPath(nested).equals(realPath())) {
             problems.add("includes itself");
         } else if (includes.add(toRealPath(nested))) {
-            collect(nested, root.get(), input);
+            collectReferences(nested, root.get(), input);
         }
     }
 

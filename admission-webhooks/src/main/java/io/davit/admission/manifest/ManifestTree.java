@@ -67,7 +67,7 @@ public final class ManifestTree {
         for (Kustomization each : kustomizations) {
             // A base is checked as its overlays change it, unless it is named too.
             if (!included.contains(each.realPath()) || isExplicit(each)) {
-                build(each, done, notObjects);
+                buildKustomization(each, done, notObjects);
             }
         }
         files.forEach((real, file) -> {
@@ -130,20 +130,21 @@ public final class ManifestTree {
     }
 
     /**
-     * @param done receives the files that need not be read any more
+     * @param consumedFiles receives the files that need not be read any more
      * @param notObjects receives the patches and other inputs of a kustomization that was not built
      */
-    private void build(Kustomization kustomization, Set<Path> done, Map<Path, String> notObjects) {
-        done.add(kustomization.realPath());
-        done.addAll(kustomization.includes());
+    private void buildKustomization(
+            Kustomization kustomization, Set<Path> consumedFiles, Map<Path, String> notObjects) {
+        consumedFiles.add(kustomization.realPath());
+        consumedFiles.addAll(kustomization.includes());
         if (!kustomization.problems().isEmpty()) {
             skip(kustomization.file(), kustomization.problems().getFirst(), true);
         } else if (kustomization.changesObjects()) {
             try {
                 addBuildOutput(
                         kustomization, Documents.parse(kustomization.file().toString(), kustomization.build()));
-                done.addAll(kustomization.resources().keySet());
-                done.addAll(kustomization.inputs());
+                consumedFiles.addAll(kustomization.resources().keySet());
+                consumedFiles.addAll(kustomization.inputs());
                 return;
             } catch (Kustomization.BuildException e) {
                 skip(kustomization.file(), "cannot be built: " + e.getMessage(), strict);
@@ -160,19 +161,19 @@ public final class ManifestTree {
     }
 
     /** An object that the build leaves unchanged keeps the position of its source. */
-    private void addBuildOutput(Kustomization kustomization, Documents built) {
+    private void addBuildOutput(Kustomization kustomization, Documents output) {
         List<Manifest> sources = new ArrayList<>();
         kustomization
                 .resources()
                 .forEach((real, file) ->
                         sources.addAll(parse(files.getOrDefault(real, file)).manifests()));
-        for (Manifest each : built.manifests()) {
+        for (Manifest each : output.manifests()) {
             documents.add(sources.stream()
                     .filter(source -> source.object().equals(each.object()))
                     .findFirst()
                     .orElseGet(() -> new Manifest(each.file(), 1, each.object())));
         }
-        built.skipped().forEach(documents::skip);
+        output.skipped().forEach(documents::skip);
     }
 
     private Documents parse(Path file) {

@@ -77,7 +77,7 @@ final class Cel {
         if (term.endsWith(".size() > 0") && !CelSyntax.isLogical(term)) {
             return term.replaceFirst("> 0$", "== 0");
         }
-        Matcher comparison = COMPARISON.matcher(CelSyntax.outline(term));
+        Matcher comparison = COMPARISON.matcher(CelSyntax.maskNestedContent(term));
         if (!CelSyntax.isLogical(term) && comparison.find()) {
             return term.substring(0, comparison.start(1))
                     + NEGATED_OPERATORS.get(comparison.group(1))
@@ -100,7 +100,7 @@ final class Cel {
     }
 
     /** Like {@link #conditional}, for two Boolean results. */
-    static String choose(String condition, String then, String fallback) {
+    static String booleanConditional(String condition, String then, String fallback) {
         if (then.equals(fallback)) {
             return then;
         }
@@ -133,7 +133,7 @@ final class Cel {
 
     /** Returns a test that fails with a reason for the data on which it could differ from Kyverno's. */
     static String unsupportedIf(String condition, String reason, String test) {
-        return conditional(condition, "{}[" + string(reason) + "] == true", test);
+        return conditional(condition, "{}[" + stringLiteral(reason) + "] == true", test);
     }
 
     static String compare(String left, String operator, String right) {
@@ -167,9 +167,10 @@ final class Cel {
     static String in(String value, List<String> candidates) {
         return switch (candidates.size()) {
             case 0 -> FALSE;
-            case 1 -> compare(value, "==", string(candidates.getFirst()));
+            case 1 -> compare(value, "==", stringLiteral(candidates.getFirst()));
             default ->
-                operand(value) + " in " + candidates.stream().map(Cel::string).toList();
+                operand(value) + " in "
+                        + candidates.stream().map(Cel::stringLiteral).toList();
         };
     }
 
@@ -179,14 +180,14 @@ final class Cel {
                 .map(each -> "%s.exists(k, %s && %s)"
                         .formatted(
                                 map,
-                                Wildcards.matchesAny("k", List.of(each.getKey())),
-                                Wildcards.matchesAny(
+                                Wildcards.matchesAnyExpr("k", List.of(each.getKey())),
+                                Wildcards.matchesAnyExpr(
                                         map + "[k]", List.of(each.getValue().asString("")))))
                 .toList());
     }
 
     /** Tests labels against a label selector. */
-    static String selects(JsonNode selector, String labels) {
+    static String matchesSelector(JsonNode selector, String labels) {
         Fields.allowOnly(selector, "selector", "matchLabels", "matchExpressions");
         Fields.allowOnly(
                 selector.path("matchLabels"),
@@ -194,7 +195,7 @@ final class Cel {
                 selector.path("matchLabels").propertyNames().toArray(String[]::new));
         List<String> terms = new ArrayList<>(List.of(hasEntries(labels, selector.path("matchLabels"))));
         for (JsonNode each : Fields.list(selector, "matchExpressions")) {
-            String key = string(each.path("key").asString(""));
+            String key = stringLiteral(each.path("key").asString(""));
             String exists = key + " in " + labels;
             String in = exists + " && " + in(labels + "[" + key + "]", Fields.strings(each, "values"));
             terms.add(
@@ -209,7 +210,7 @@ final class Cel {
         return all(terms);
     }
 
-    static String string(String text) {
+    static String stringLiteral(String text) {
         if (!text.matches("[ -~&&[^']]*") || text.endsWith("\\")) {
             return Json.quote(text);
         }

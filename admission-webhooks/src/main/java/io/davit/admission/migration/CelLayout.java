@@ -16,7 +16,7 @@ final class CelLayout {
 
     private CelLayout() {}
 
-    static String of(String expression) {
+    static String format(String expression) {
         return expression.contains("\n") || expression.contains("// ") ? expression : wrap(expression, "");
     }
 
@@ -24,7 +24,7 @@ final class CelLayout {
         if (indent.length() + source.length() <= WIDTH) {
             return source;
         }
-        String outline = CelSyntax.outline(source);
+        String outline = CelSyntax.maskNestedContent(source);
         String inner = indent + INDENT;
         int request = outline.indexOf(" ? ");
         int colon = outline.indexOf(" : ");

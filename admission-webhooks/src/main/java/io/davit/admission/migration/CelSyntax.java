@@ -36,7 +36,7 @@ final class CelSyntax {
     }
 
     /** Like {@link #maskStringsAndComments}, but also replaces everything between brackets by {@code $}. */
-    static String outline(String source) {
+    static String maskNestedContent(String source) {
         char[] text = maskStringsAndComments(source).toCharArray();
         int depth = 0;
         for (int i = 0; i < text.length; i++) {
@@ -55,24 +55,24 @@ final class CelSyntax {
     }
 
     static boolean hasComment(String source) {
-        return source.contains("//") && outline(source).contains("#");
+        return source.contains("//") && maskNestedContent(source).contains("#");
     }
 
     static boolean isPrimary(String source) {
-        return PRIMARY.matcher(outline(source)).matches();
+        return PRIMARY.matcher(maskNestedContent(source)).matches();
     }
 
     static boolean isConditional(String source) {
-        return outline(source).contains("?");
+        return maskNestedContent(source).contains("?");
     }
 
     static boolean isLogical(String source) {
-        return Stream.of("?", "&&", "||", "#").anyMatch(outline(source)::contains);
+        return Stream.of("?", "&&", "||", "#").anyMatch(maskNestedContent(source)::contains);
     }
 
     /** Returns the operands of {@code &&} or {@code ||} if that is the outermost operator, and otherwise the source. */
     static List<String> operands(String source, String operator) {
-        String outline = outline(source);
+        String outline = maskNestedContent(source);
         if (outline.contains("?") || outline.contains("#") || (operator.equals("&&") && outline.contains("||"))) {
             return List.of(source);
         }
@@ -81,7 +81,7 @@ final class CelSyntax {
 
     /** Splits at the separators that are outside brackets and strings. */
     static List<String> split(String source, String separator) {
-        String outline = outline(source);
+        String outline = maskNestedContent(source);
         List<String> parts = new ArrayList<>();
         int start = 0;
         for (int end = outline.indexOf(separator); end >= 0; end = outline.indexOf(separator, start)) {
@@ -93,7 +93,7 @@ final class CelSyntax {
     }
 
     static String stripParentheses(String source) {
-        return source.startsWith("(") && outline(source).indexOf(')') == source.length() - 1
+        return source.startsWith("(") && maskNestedContent(source).indexOf(')') == source.length() - 1
                 ? source.substring(1, source.length() - 1)
                 : source;
     }

@@ -10,11 +10,11 @@ import tools.jackson.databind.JsonNode;
 /**
  * The translation of Kyverno's {@code preconditions} or {@code deny.conditions}.
  *
- * @param valid the expression that is false if Kyverno reports an error, such as a missing field
+ * @param validityExpr the expression that is false if Kyverno reports an error, such as a missing field
  * @param expression the result otherwise
  * @see <a href="https://kyverno.io/docs/policy-types/cluster-policy/preconditions/">Preconditions</a>
  */
-record Condition(String valid, String expression) {
+record Condition(String validityExpr, String expression) {
 
     private static final int MAX_INLINE_LENGTH = 250;
     private static final Pattern FIELD = Pattern.compile("[./]([A-Za-z]\\w*+)(?!\\()");
@@ -54,7 +54,7 @@ record Condition(String valid, String expression) {
     private static String forOperation(JsonNode condition, String operation) {
         return OPERATION.matcher(condition.path("key").asString("")).matches()
                         && !condition.path("value").toString().contains("{{")
-                ? Operators.apply(
+                ? Operators.translate(
                         Term.constant(operation),
                         condition.path("operator").asString(""),
                         Term.constant(condition.path("value")))
@@ -67,14 +67,15 @@ record Condition(String valid, String expression) {
                 .allMatch(each -> forOperation(condition, each).equals(Cel.TRUE))) {
             return new Condition(Cel.TRUE, Cel.TRUE);
         }
-        Term key = Template.of(condition.path("key"), scope);
-        Term value = Template.of(condition.path("value"), scope);
+        Term key = Template.translate(condition.path("key"), scope);
+        Term value = Template.translate(condition.path("value"), scope);
         String operator = condition.path("operator").asString("");
-        if (scope.depth() == 0 && Operators.apply(key, operator, value).length() > MAX_INLINE_LENGTH) {
+        if (scope.depth() == 0 && Operators.translate(key, operator, value).length() > MAX_INLINE_LENGTH) {
             key = extractVariable(key, condition.path("key"), scope);
             value = extractVariable(value, condition.path("value"), scope);
         }
-        return new Condition(Cel.all(key.valid(), value.valid()), Operators.apply(key, operator, value));
+        return new Condition(
+                Cel.all(key.validityExpr(), value.validityExpr()), Operators.translate(key, operator, value));
     }
 
     /** Moves an operand into a variable that is named after its last field, unless that would hide its type. */
@@ -96,7 +97,8 @@ record Condition(String valid, String expression) {
     private static Condition allInOrder(List<Condition> conditions) {
         String valid = Cel.TRUE;
         for (Condition each : conditions.reversed()) {
-            valid = Cel.all(each.valid, Cel.implies(each.expression, Cel.withoutOperands(valid, each.valid)));
+            valid = Cel.all(
+                    each.validityExpr, Cel.implies(each.expression, Cel.withoutOperands(valid, each.validityExpr)));
         }
         return new Condition(
                 valid, Cel.all(conditions.stream().map(Condition::expression).toList()));
@@ -107,11 +109,11 @@ record Condition(String valid, String expression) {
     }
 
     private Condition negated() {
-        return new Condition(valid, Cel.not(expression));
+        return new Condition(validityExpr, Cel.not(expression));
     }
 
     /** Returns an expression that fails where Kyverno reports an error. */
     String orFailure() {
-        return Cel.failUnless(valid, expression);
+        return Cel.failUnless(validityExpr, expression);
     }
 }

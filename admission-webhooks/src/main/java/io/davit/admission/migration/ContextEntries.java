@@ -33,11 +33,11 @@ final class ContextEntries {
             Fields.allowOnly(entry, "context", "name", "variable", "configMap", "apiCall");
             String name = entry.path("name").asString("");
             Term value = entry.hasNonNull("configMap")
-                    ? configMap(entry.path("configMap"), scope)
+                    ? translateConfigMap(entry.path("configMap"), scope)
                     : entry.hasNonNull("apiCall")
-                            ? apiCall(entry.path("apiCall"), scope)
-                            : variable(entry.path("variable"), scope);
-            scope = scope.with(
+                            ? translateApiCall(entry.path("apiCall"), scope)
+                            : translateVariable(entry.path("variable"), scope);
+            scope = scope.withBinding(
                     name,
                     scope.depth() == 0
                             ? value.extractVariables(name, scope.draft().variables())
@@ -46,41 +46,42 @@ final class ContextEntries {
         return scope;
     }
 
-    private static Term variable(JsonNode variable, Scope scope) {
+    private static Term translateVariable(JsonNode variable, Scope scope) {
         Fields.allowOnly(variable, "context.variable", "value", JMES_PATH, DEFAULT);
-        Term input = variable.hasNonNull("value") ? Template.of(variable.path("value"), scope) : null;
-        Term value = query(variable, input, scope);
+        Term input = variable.hasNonNull("value") ? Template.translate(variable.path("value"), scope) : null;
+        Term value = applyJmesPath(variable, input, scope);
         if (!variable.hasNonNull(DEFAULT)) {
             return value.required();
         }
-        return orDefault(value, Template.of(variable.path(DEFAULT), scope));
+        return orDefault(value, Template.translate(variable.path(DEFAULT), scope));
     }
 
     private static Term orDefault(Term value, Term fallback) {
         Term optional = value.ignoringErrors();
-        return Term.choice(optional.present(), optional.assumePresent(), fallback);
+        return Term.choice(optional.presentExpr(), optional.assumePresent(), fallback);
     }
 
-    private static Term query(JsonNode entry, @Nullable Term input, Scope scope) {
+    private static Term applyJmesPath(JsonNode entry, @Nullable Term input, Scope scope) {
         String path = entry.path(JMES_PATH).asString("");
         if (input == null) {
-            return JmesPath.of(path, null, scope);
+            return JmesPath.translateQuery(path, null, scope);
         }
         return path.isEmpty()
                 ? input
-                : JmesPath.of(path, input.assumeValid(), scope).validIf(input.valid());
+                : JmesPath.translateQuery(path, input.assumeValid(), scope).validIf(input.validityExpr());
     }
 
-    private static Term configMap(JsonNode reference, Scope scope) {
+    private static Term translateConfigMap(JsonNode reference, Scope scope) {
         Fields.allowOnly(reference, "context.configMap", "name", "namespace");
         return new ObjectLookup(
                         scope.draft(),
                         scope.kinds().lookupResource("v1", "configmaps"),
-                        Template.of(reference.path("namespace").asString(DEFAULT), scope))
-                .get(Template.of(reference.path("name").asString(""), scope).text());
+                        Template.translate(reference.path("namespace").asString(DEFAULT), scope))
+                .get(Template.translate(reference.path("name").asString(""), scope)
+                        .asText());
     }
 
-    private static Term apiCall(JsonNode call, Scope scope) {
+    private static Term translateApiCall(JsonNode call, Scope scope) {
         if (!call.path("method").asString("GET").equals("GET")) {
             throw new NotConvertibleException("context.apiCall is supported only with the method GET");
         }
@@ -89,8 +90,8 @@ final class ContextEntries {
             throw new NotConvertibleException("context.apiCall.default is not supported");
         }
         Template template = new Template(scope);
-        Matcher url =
-                URL.matcher(template.mask(call.path("urlPath").asString("").strip()));
+        Matcher url = URL.matcher(
+                template.maskVariables(call.path("urlPath").asString("").strip()));
         if (!url.matches()
                 || !template.variablesIn(url.group("version") + url.group("resource"))
                         .isEmpty()) {
@@ -100,22 +101,26 @@ final class ContextEntries {
         ObjectLookup lookup = new ObjectLookup(
                 scope.draft(),
                 scope.kinds().lookupResource(url.group("version"), url.group("resource")),
-                template.term(Objects.requireNonNullElse(url.group("namespace"), ""))
-                        .text());
+                template.translateMasked(Objects.requireNonNullElse(url.group("namespace"), ""))
+                        .asText());
         if (url.group("name") != null) {
-            return query(call, lookup.get(template.term(url.group("name")).text()), scope)
+            return applyJmesPath(
+                            call,
+                            lookup.get(
+                                    template.translateMasked(url.group("name")).asText()),
+                            scope)
                     .strict();
         }
         Term all = lookup.list();
         Loop loop = new Loop(all);
         Term items = Term.of(
-                loop.filter(url.group("selector") == null ? Cel.TRUE : selects(url, loop.element(), template)),
+                loop.filter(url.group("selector") == null ? Cel.TRUE : selectorExpr(url, loop.element(), template)),
                 all.shape());
-        return query(call, Term.singleFieldObject("items", items).validIf(template.valid()), scope)
+        return applyJmesPath(call, Term.singleFieldObject("items", items).validIf(template.validityExpr()), scope)
                 .strict();
     }
 
-    private static String selects(Matcher url, Term object, Template template) {
+    private static String selectorExpr(Matcher url, Term object, Template template) {
         List<String> tests = new ArrayList<>();
         for (String each :
                 URLDecoder.decode(url.group("terms"), StandardCharsets.UTF_8).split(",", -1)) {
@@ -136,8 +141,10 @@ final class ContextEntries {
                 throw new NotConvertibleException("the field selector " + key + " is not supported");
             }
             String test = requirement.group(2) == null
-                    ? actual.present()
-                    : JmesPath.equal(actual, template.term(requirement.group(3)).text());
+                    ? actual.presentExpr()
+                    : JmesPath.equalExpr(
+                            actual,
+                            template.translateMasked(requirement.group(3)).asText());
             tests.add("!=".equals(requirement.group(2)) ? Cel.not(test) : test);
         }
         return Cel.all(tests);

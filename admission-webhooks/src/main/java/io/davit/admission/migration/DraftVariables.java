@@ -35,7 +35,7 @@ final class DraftVariables {
         return PREFIX + namesByExpression.computeIfAbsent(expression, _ -> uniqueName(name));
     }
 
-    String lookup(KindResolver.LookupResource served, String namespace) {
+    String declareLookup(KindResolver.LookupResource served, String namespace) {
         return PREFIX
                 + namesByLookup.computeIfAbsent(
                         new Lookup(served.apiVersion(), served.kind(), served.resource(), namespace),
@@ -98,7 +98,7 @@ final class DraftVariables {
                         .withArrayProperty("variables")
                         .insertObject(0)
                         .put("name", each.getValue())
-                        .put("expression", CelLayout.of(each.getKey()));
+                        .put("expression", CelLayout.format(each.getKey()));
             }
         }
         StringBuilder lookups = new StringBuilder();
@@ -115,7 +115,7 @@ final class DraftVariables {
             }
         });
         if (!lookups.isEmpty()) {
-            draft.annotate(PolicyObjects.LOOKUPS, lookups.toString());
+            draft.annotate(PolicyObjects.LOOKUPS_ANNOTATION, lookups.toString());
         }
     }
 }

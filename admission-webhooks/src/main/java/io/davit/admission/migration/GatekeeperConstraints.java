@@ -27,7 +27,7 @@ final class GatekeeperConstraints {
 
     private GatekeeperConstraints() {}
 
-    static PolicyDraft of(Manifest constraint, Manifest template, KindResolver kinds) {
+    static PolicyDraft convert(Manifest constraint, Manifest template, KindResolver kinds) {
         JsonNode target = template.object().at("/spec/targets/0");
         JsonNode source = celSource(template);
         JsonNode spec = constraint.object().path("spec");
@@ -42,7 +42,7 @@ final class GatekeeperConstraints {
                 "generateVAP");
         Fields.allowOnly(spec, "spec", "match", "parameters", "enforcementAction", "scopedEnforcementActions");
         PolicyDraft draft = new PolicyDraft(
-                PolicyObjects.VALIDATING,
+                PolicyObjects.VALIDATING_KIND,
                 constraint.kind().kind() + "-" + Meta.of(constraint.object()).name(),
                 constraint);
         draft.copyToSpec(source, "failurePolicy");
@@ -56,10 +56,12 @@ final class GatekeeperConstraints {
         variables
                 .addObject()
                 .put("name", "params")
-                .put("expression", Term.constant(parameters(spec, template)).dynamic());
+                .put(
+                        "expression",
+                        Term.constant(parametersWithDefaults(spec, template)).dynExpr());
         variables.addAll(Fields.list(source, "variables"));
         draft.setValidations(Fields.list(source, "validations"), "");
-        draft.addBinding(actions(spec));
+        draft.addBinding(translateActions(spec));
         return draft;
     }
 
@@ -76,7 +78,7 @@ final class GatekeeperConstraints {
     }
 
     /** Returns the parameters with the defaults of the template's schema. */
-    private static JsonNode parameters(JsonNode spec, Manifest template) {
+    private static JsonNode parametersWithDefaults(JsonNode spec, Manifest template) {
         ObjectNode copy = spec instanceof ObjectNode object ? object.deepCopy() : Json.object();
         if (template.object().at("/spec/crd/spec/validation/openAPIV3Schema") instanceof ObjectNode parameters) {
             ObjectNode schema = Json.object().put("type", "object");
@@ -101,14 +103,14 @@ final class GatekeeperConstraints {
         if (!Set.of("All", "Original").contains(match.path("source").asString("All"))) {
             throw new NotConvertibleException("spec.match.source selects the objects of ExpansionTemplates");
         }
-        List<Target> targets = targets(match, kinds);
+        List<Target> targets = resolveTargets(match, kinds);
         targets.forEach(each -> draft.addResourceRule(each, operations));
         if (!targets.stream().allMatch(Target::isExact)) {
             draft.addMatchCondition(
                     "gatekeeper-kinds",
-                    Cel.any(targets.stream().map(Target::condition).toList()));
+                    Cel.any(targets.stream().map(Target::matchExpr).toList()));
         }
-        if (targets.stream().anyMatch(each -> each.isExact() && each.resource().equals(KindResolver.ALL))) {
+        if (targets.stream().anyMatch(each -> each.isExact() && each.resource().equals(KindResolver.WILDCARD))) {
             draft.addNote("matches all resources, but none of their subresources");
         }
         if (match.hasNonNull("scope")) {
@@ -129,26 +131,27 @@ final class GatekeeperConstraints {
         if (!included.isEmpty()) {
             draft.addMatchCondition(
                     "gatekeeper-namespaces",
-                    Cel.any(List.of(clusterScoped, Wildcards.matchesAny(Cel.NAMESPACE, included))));
+                    Cel.any(List.of(clusterScoped, Wildcards.matchesAnyExpr(Cel.NAMESPACE, included))));
         }
         if (!excluded.isEmpty()) {
             draft.addMatchCondition(
                     "gatekeeper-excluded-namespaces",
-                    Cel.any(List.of(clusterScoped, Cel.not(Wildcards.matchesAny(Cel.NAMESPACE, excluded)))));
+                    Cel.any(List.of(clusterScoped, Cel.not(Wildcards.matchesAnyExpr(Cel.NAMESPACE, excluded)))));
         }
         String name = match.path("name").asString("");
         if (!name.isEmpty()) {
             draft.addMatchCondition(
                     "gatekeeper-name",
                     Cel.any(List.of(
-                            Wildcards.matchesAny(Cel.METADATA + ".?name.orValue('')", List.of(name)),
+                            Wildcards.matchesAnyExpr(Cel.METADATA + ".?name.orValue('')", List.of(name)),
                             name.endsWith("*")
-                                    ? Wildcards.matchesAny(Cel.METADATA + ".?generateName.orValue('')", List.of(name))
+                                    ? Wildcards.matchesAnyExpr(
+                                            Cel.METADATA + ".?generateName.orValue('')", List.of(name))
                                     : Cel.FALSE)));
         }
     }
 
-    private static List<Target> targets(JsonNode match, KindResolver kinds) {
+    private static List<Target> resolveTargets(JsonNode match, KindResolver kinds) {
         List<JsonNode> entries = Fields.list(match, "kinds");
         List<Target> targets = new ArrayList<>();
         for (JsonNode entry : entries.isEmpty() ? List.<JsonNode>of(Json.object()) : entries) {
@@ -156,7 +159,7 @@ final class GatekeeperConstraints {
             for (String kind : orWildcard(Fields.strings(entry, "kinds"))) {
                 List<String> groups = orWildcard(Fields.strings(entry, "apiGroups"));
                 List<Target> found = groups.stream()
-                        .flatMap(group -> kinds.resolve(group, KindResolver.ALL, kind, "").stream())
+                        .flatMap(group -> kinds.resolve(group, KindResolver.WILDCARD, kind, "").stream())
                         .toList();
                 if (found.isEmpty()) {
                     throw new NotConvertibleException(
@@ -169,10 +172,10 @@ final class GatekeeperConstraints {
     }
 
     private static List<String> orWildcard(List<String> values) {
-        return values.isEmpty() ? List.of(KindResolver.ALL) : values;
+        return values.isEmpty() ? List.of(KindResolver.WILDCARD) : values;
     }
 
-    private static List<String> actions(JsonNode spec) {
+    private static List<String> translateActions(JsonNode spec) {
         String action = spec.path("enforcementAction").asString("deny");
         List<String> actions = !action.equals("scoped")
                 ? List.of(action)

@@ -23,7 +23,12 @@ final class ImageReferences {
         String image = "container.image";
         String parts =
                 "{'registry': %s, 'path': %s, 'name': %s[0], ?'tag': optional.ofNonZeroValue(%s), ?'digest': %s.split('@')[?1]}"
-                        .formatted(registry(image, "docker.io"), path(image), nameAndTag(image), tag(image), image);
+                        .formatted(
+                                registryExpr(image, "docker.io"),
+                                pathExpr(image),
+                                nameAndTagExpr(image),
+                                tagExpr(image),
+                                image);
         String spec = scope.inVariable().variable(Scope.OBJECT).cel() + ".spec";
         String images = spec
                 + ".transformMap(field, containers, field in ['containers', 'initContainers', 'ephemeralContainers'],"
@@ -46,37 +51,38 @@ final class ImageReferences {
                 switch (name) {
                     case "registry" -> onHub + " ? 'index.docker.io' : " + image + ".split('/')[0]";
                     case "repository" ->
-                        "(%s && !%s.contains('/') ? 'library/' : '') + %s".formatted(onHub, path(image), path(image));
+                        "(%s && !%s.contains('/') ? 'library/' : '') + %s"
+                                .formatted(onHub, pathExpr(image), pathExpr(image));
                     case "containsDigest" -> image + ".contains('@')";
                     case "digest" -> image + ".split('@')[?1].orValue('')";
-                    case "tag" -> image + ".contains('@') ? '' : " + nameAndTag(image) + "[?1].orValue('latest')";
+                    case "tag" -> image + ".contains('@') ? '' : " + nameAndTagExpr(image) + "[?1].orValue('latest')";
                     case "identifier" ->
-                        image + ".split('@')[?1].orValue(" + nameAndTag(image) + "[?1].orValue('latest'))";
+                        image + ".split('@')[?1].orValue(" + nameAndTagExpr(image) + "[?1].orValue('latest'))";
                     default -> null;
                 });
     }
 
     /** Returns a map with the result of each {@link #translateMethod}. */
-    static String parts(String image) {
+    static String partsExpr(String image) {
         return Stream.of(METHODS.split("\\|", -1))
-                .map(name -> Cel.string(name) + ": dyn("
+                .map(name -> Cel.stringLiteral(name) + ": dyn("
                         + translateMethod(image, name).orElseThrow() + ")")
                 .collect(Collectors.joining(", ", "{", "}"));
     }
 
-    private static String registry(String image, String fallback) {
+    private static String registryExpr(String image, String fallback) {
         return "%s.matches(%s) ? %s.split('/')[0] : '%s'".formatted(image, HOST, image, fallback);
     }
 
-    private static String path(String image) {
+    private static String pathExpr(String image) {
         return "%s.substring(%s.find(%s).size()).find('^[^:@]*')".formatted(image, image, HOST);
     }
 
-    private static String nameAndTag(String image) {
+    private static String nameAndTagExpr(String image) {
         return image + ".split('@')[0].find('[^/]*$').split(':')";
     }
 
-    private static String tag(String image) {
-        return nameAndTag(image) + "[?1].orValue(" + image + ".contains('@') ? '' : 'latest')";
+    private static String tagExpr(String image) {
+        return nameAndTagExpr(image) + "[?1].orValue(" + image + ".contains('@') ? '' : 'latest')";
     }
 }

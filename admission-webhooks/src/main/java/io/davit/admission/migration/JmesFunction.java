@@ -25,27 +25,27 @@ final class JmesFunction {
     Term translate() {
         Term result = switch (name) {
             case "length" ->
-                Term.of(Cel.call(next(Kind.STRING, Kind.LIST, Kind.MAP).cel(), "size"), Kind.NUMBER);
-            case "contains" -> contains(next(Kind.STRING, Kind.LIST), nextNullable());
-            case "keys" -> keys(next(Kind.MAP));
-            case "values" -> Loop.values(next(Kind.MAP));
-            case "items" -> items(next(Kind.MAP), nextConstant(), nextConstant());
-            case "label_match" -> labelMatch(next(Kind.MAP), next(Kind.MAP));
-            case "sort" -> sort(next(Kind.LIST));
-            case "max", "min" -> minOrMax(next(Kind.LIST));
+                Term.of(Cel.call(nextArgument(Kind.STRING, Kind.LIST, Kind.MAP).cel(), "size"), Kind.NUMBER);
+            case "contains" -> contains(nextArgument(Kind.STRING, Kind.LIST), nextNullableArgument());
+            case "keys" -> keys(nextArgument(Kind.MAP));
+            case "values" -> Loop.values(nextArgument(Kind.MAP));
+            case "items" -> items(nextArgument(Kind.MAP), nextConstant(), nextConstant());
+            case "label_match" -> labelMatch(nextArgument(Kind.MAP), nextArgument(Kind.MAP));
+            case "sort" -> sort(nextArgument(Kind.LIST));
+            case "max", "min" -> minOrMax(nextArgument(Kind.LIST));
             case "not_null" -> notNull();
-            case "to_array" -> toArray(nextNullable());
-            case "to_string" -> requireScalar(nextNullable()).text();
-            case "to_number" -> toNumber(requireScalar(nextNullable()));
+            case "to_array" -> toArray(nextNullableArgument());
+            case "to_string" -> requireScalar(nextNullableArgument()).asText();
+            case "to_number" -> toNumber(requireScalar(nextNullableArgument()));
             case "add" -> arithmetic("+");
             case "subtract" -> arithmetic("-");
             case "multiply" -> arithmetic("*");
             case "starts_with" -> Term.of(Cel.call(nextString(), "startsWith", nextString()), Kind.BOOL);
             case "ends_with" -> Term.of(Cel.call(nextString(), "endsWith", nextString()), Kind.BOOL);
-            case "to_lower" -> changeCase(next(Kind.STRING), "lowerAscii");
-            case "to_upper" -> changeCase(next(Kind.STRING), "upperAscii");
-            case "join" -> join(nextString(), next(Kind.LIST));
-            case "split" -> split(next(Kind.STRING), nextString());
+            case "to_lower" -> changeCase(nextArgument(Kind.STRING), "lowerAscii");
+            case "to_upper" -> changeCase(nextArgument(Kind.STRING), "upperAscii");
+            case "join" -> join(nextString(), nextArgument(Kind.LIST));
+            case "split" -> split(nextArgument(Kind.STRING), nextString());
             case "replace_all" -> Term.of(Cel.call(nextString(), "replace", nextString(), nextString()), Kind.STRING);
             case "replace" ->
                 Term.of(
@@ -54,12 +54,13 @@ final class JmesFunction {
                                 "replace",
                                 nextString(),
                                 nextString(),
-                                next(Kind.NUMBER).cel()),
+                                nextArgument(Kind.NUMBER).cel()),
                         Kind.STRING);
-            case "trim_prefix" -> trimPrefix(next(Kind.STRING), nextString());
-            case "truncate" -> truncate(next(Kind.STRING), next(Kind.NUMBER).cel());
-            case "regex_match" -> regexMatch(nextString(), next(Kind.STRING, Kind.NUMBER));
-            case "pattern_match" -> patternMatch(next(Kind.STRING), next(Kind.STRING, Kind.NUMBER));
+            case "trim_prefix" -> trimPrefix(nextArgument(Kind.STRING), nextString());
+            case "truncate" ->
+                truncate(nextArgument(Kind.STRING), nextArgument(Kind.NUMBER).cel());
+            case "regex_match" -> regexMatch(nextString(), nextArgument(Kind.STRING, Kind.NUMBER));
+            case "pattern_match" -> patternMatch(nextArgument(Kind.STRING), nextArgument(Kind.STRING, Kind.NUMBER));
             case "regex_replace_all", "regex_replace_all_literal" ->
                 replacePrefix(nextConstant(), nextString(), nextConstant());
             default -> throw unsupported("has no equivalent in CEL");
@@ -70,7 +71,7 @@ final class JmesFunction {
         return result.dependingOn(consumedArguments);
     }
 
-    private Term nextNullable() {
+    private Term nextNullableArgument() {
         if (consumedArguments.size() == arguments.size()) {
             throw unsupported("has too few arguments");
         }
@@ -78,9 +79,9 @@ final class JmesFunction {
         return consumedArguments.getLast();
     }
 
-    private Term next(Kind... kinds) {
-        Term argument = nextNullable().required();
-        String accepted = argument.test(
+    private Term nextArgument(Kind... kinds) {
+        Term argument = nextNullableArgument().required();
+        String accepted = argument.testExpr(
                 value -> Cel.any(Stream.of(kinds)
                         .map(kind -> value.ifKind(kind, _ -> Cel.TRUE))
                         .toList()),
@@ -93,11 +94,11 @@ final class JmesFunction {
     }
 
     private String nextString() {
-        return next(Kind.STRING).cel();
+        return nextArgument(Kind.STRING).cel();
     }
 
     private String nextConstant() {
-        String text = next(Kind.STRING).constantText();
+        String text = nextArgument(Kind.STRING).constantText();
         if (text == null) {
             throw unsupported("needs a constant as argument " + consumedArguments.size());
         }
@@ -122,7 +123,7 @@ final class JmesFunction {
     }
 
     /** Tests whether a list has a value. For the keys of a map, the map itself is tested. */
-    static String isElement(String value, Term list) {
+    static String isElementExpr(String value, Term list) {
         return Cel.compare(
                 value,
                 "in",
@@ -131,13 +132,13 @@ final class JmesFunction {
 
     private static Term contains(Term subject, Term search) {
         return Term.of(
-                search.test(
+                search.testExpr(
                         value -> Cel.any(
                                 subject.ifKind(
                                         Kind.STRING,
                                         text -> value.ifKind(
                                                 Kind.STRING, part -> Cel.call(text.cel(), "contains", part.cel()))),
-                                subject.ifKind(Kind.LIST, list -> isElement(value.cel(), list))),
+                                subject.ifKind(Kind.LIST, list -> isElementExpr(value.cel(), list))),
                         Cel.FALSE),
                 Kind.BOOL);
     }
@@ -155,7 +156,7 @@ final class JmesFunction {
     private static Term labelMatch(Term selector, Term labels) {
         Loop keys = Loop.overKeys(selector);
         return Term.of(
-                keys.all(JmesPath.equal(
+                keys.all(JmesPath.equalExpr(
                         labels.field(keys.element()),
                         selector.field(keys.element()).assumePresent())),
                 Kind.BOOL);
@@ -167,22 +168,22 @@ final class JmesFunction {
 
     private Term minOrMax(Term list) {
         return Term.of(Cel.call("dyn(" + list.cel() + ")", name), list.shape().element())
-                .presentIf(list.truthy());
+                .presentIf(list.truthyExpr());
     }
 
     private Term notNull() {
-        Term first = nextNullable();
+        Term first = nextNullableArgument();
         return consumedArguments.size() == arguments.size()
                 ? first
-                : Term.choice(first.present(), first.assumePresent(), notNull());
+                : Term.choice(first.presentExpr(), first.assumePresent(), notNull());
     }
 
     private static Term toArray(Term value) {
         Term list = Loop.asList(value.assumePresent());
-        return value.present().equals(Cel.TRUE)
+        return value.presentExpr().equals(Cel.TRUE)
                 ? list
                 : Term.of(
-                        Cel.conditional(value.present(), list.cel(), "[dyn(null)]"),
+                        Cel.conditional(value.presentExpr(), list.cel(), "[dyn(null)]"),
                         Shape.listOf(list.shape().element().with(Shape.Presence.NULLABLE)));
     }
 
@@ -190,12 +191,12 @@ final class JmesFunction {
         return value.kind() == Kind.NUMBER
                 ? value
                 : Term.of("double(" + value.cel() + ")", Kind.NUMBER)
-                        .presentIf(value.test(each -> Amounts.isNumber(each.text()), Cel.FALSE));
+                        .presentIf(value.testExpr(each -> TypedComparisons.isNumberExpr(each.asText()), Cel.FALSE));
     }
 
     private Term arithmetic(String operator) {
-        Term left = next(Kind.NUMBER);
-        Term right = next(Kind.NUMBER);
+        Term left = nextArgument(Kind.NUMBER);
+        Term right = nextArgument(Kind.NUMBER);
         if (left.kind().or(right.kind()) != Kind.NUMBER) {
             throw unsupported("is supported only for fields that are known to be numbers");
         }
@@ -246,11 +247,11 @@ final class JmesFunction {
     }
 
     private static Term regexMatch(String regex, Term value) {
-        return Term.of(Cel.call(value.text().cel(), "matches", regex), Kind.BOOL);
+        return Term.of(Cel.call(value.asText().cel(), "matches", regex), Kind.BOOL);
     }
 
     private static Term patternMatch(Term pattern, Term value) {
-        return Term.of(Wildcards.matches(value.text(), pattern), Kind.BOOL);
+        return Term.of(Wildcards.matchesExpr(value.asText(), pattern), Kind.BOOL);
     }
 
     /** CEL can find a match, but not its position or groups. A last group that copies the rest of the text needs neither. */
@@ -268,14 +269,16 @@ final class JmesFunction {
             }
         }
         if (!regex.startsWith("^")
-                || CelSyntax.outline(structure).contains("|")
+                || CelSyntax.maskNestedContent(structure).contains("|")
                 || (expands && replacement.contains("$"))) {
             throw unsupported("is supported only to replace the start of a string by a constant");
         }
-        String rest = Cel.call(text, "substring", Cel.call(text, "find", Cel.string(regex)) + ".size()");
+        String rest = Cel.call(text, "substring", Cel.call(text, "find", Cel.stringLiteral(regex)) + ".size()");
         return Term.of(
                 Cel.conditional(
-                        Cel.call(text, "matches", Cel.string(regex)), Cel.string(replacement) + " + " + rest, text),
+                        Cel.call(text, "matches", Cel.stringLiteral(regex)),
+                        Cel.stringLiteral(replacement) + " + " + rest,
+                        text),
                 Kind.STRING);
     }
 }

@@ -63,9 +63,9 @@ final class JmesPath {
      *
      * @param input the value that it applies to; null for the scope
      */
-    static Term of(String expression, @Nullable Term input, Scope scope) {
+    static Term translateQuery(String expression, @Nullable Term input, Scope scope) {
         Template template = new Template(scope);
-        return new JmesPath(scope, template).translate(template.mask(expression), input);
+        return new JmesPath(scope, template).translate(template.maskVariables(expression), input);
     }
 
     Term translate(String masked, @Nullable Term input) {
@@ -80,109 +80,123 @@ final class JmesPath {
             throw new NotConvertibleException(
                     "'" + PolicyDraft.oneLine(masked) + "' is not a valid JMESPath expression");
         }
-        return term(parsed, input).dependingOn(template.variablesIn(masked));
+        return translateExpression(parsed, input).dependingOn(template.variablesIn(masked));
     }
 
     private String identifier(String token) {
         String name = "__quoted" + (literals.size() + quotedNames.size());
         String content = token.substring(1, token.length() - 1);
         switch (token.charAt(0)) {
-            case '"' -> quotedNames.put(name, string(Json.parse(token).asString()));
-            case '\'' -> literals.put(name, string(content.replace("\\'", "'")));
-            default -> literals.put(name, json(content.strip().replace("\\`", "`")));
+            case '"' -> quotedNames.put(name, translateString(Json.parse(token).asString()));
+            case '\'' -> literals.put(name, translateString(content.replace("\\'", "'")));
+            default -> literals.put(name, translateJsonLiteral(content.strip().replace("\\`", "`")));
         }
         return name;
     }
 
-    private Term string(String masked) {
-        return template.term(masked).text().assumeValid();
+    private Term translateString(String masked) {
+        return template.translateMasked(masked).asText().assumeValid();
     }
 
-    private Term json(String masked) {
-        if (masked.startsWith("_") && !template.term(masked).kind().isString()) {
-            return template.term(masked).assumeValid();
+    private Term translateJsonLiteral(String masked) {
+        if (masked.startsWith("_") && !template.translateMasked(masked).kind().isString()) {
+            return template.translateMasked(masked).assumeValid();
         }
-        return Template.translateTree(Json.parse(masked), this::string);
+        return Template.translateTree(Json.parse(masked), this::translateString);
     }
 
-    private Term term(JmespathExpression expression, @Nullable Term input) {
+    private Term translateExpression(JmespathExpression expression, @Nullable Term input) {
         Term term = translateUnchecked(expression, input);
         term.shape()
                 .requireKnown("the JMESPath expression"
                         + (expression instanceof FieldExpression field
-                                ? " at " + key(field.getName()).cel()
+                                ? " at " + translateKey(field.getName()).cel()
                                 : ""));
         return term;
     }
 
     private Term translateUnchecked(JmespathExpression expression, @Nullable Term input) {
         return switch (expression) {
-            case FieldExpression field -> field(field.getName(), input);
-            case CurrentExpression _ -> current(input);
-            case IndexExpression index -> current(input).narrowTo(Kind.LIST).element(String.valueOf(index.getIndex()));
-            case Subexpression path -> path(path, input);
+            case FieldExpression field -> translateField(field.getName(), input);
+            case CurrentExpression _ -> requireCurrentNode(input);
+            case IndexExpression index ->
+                requireCurrentNode(input).narrowTo(Kind.LIST).element(String.valueOf(index.getIndex()));
+            case Subexpression path -> translatePath(path, input);
             case FlattenExpression flatten ->
-                flatten(term(flatten.getExpression(), input).ignoringErrors().narrowTo(Kind.LIST));
+                flatten(translateExpression(flatten.getExpression(), input)
+                        .ignoringErrors()
+                        .narrowTo(Kind.LIST));
             case ObjectProjectionExpression each
             when each.getRight() instanceof Subexpression ->
                 throw new NotConvertibleException("only one field can follow .* in a JMESPath expression");
             case ObjectProjectionExpression each -> {
-                Term map = term(each.getLeft(), input).ignoringErrors().narrowTo(Kind.MAP);
+                Term map = translateExpression(each.getLeft(), input)
+                        .ignoringErrors()
+                        .narrowTo(Kind.MAP);
                 yield map.kind() == Kind.MAP ? project(Loop.values(map), null, each.getRight()) : Term.NULL;
             }
-            case ProjectionExpression each -> project(operand(each.getLeft(), input), null, each.getRight());
+            case ProjectionExpression each -> project(translateOperand(each.getLeft(), input), null, each.getRight());
             case FilterProjectionExpression each ->
-                project(term(each.getLeft(), input).ignoringErrors(), each.getComparison(), each.getRight());
-            case OrExpression or -> or(operand(or.getLeft(), input), operand(or.getRight(), input));
-            case AndExpression and -> and(operand(and.getLeft(), input), operand(and.getRight(), input));
+                project(
+                        translateExpression(each.getLeft(), input).ignoringErrors(),
+                        each.getComparison(),
+                        each.getRight());
+            case OrExpression or -> or(translateOperand(or.getLeft(), input), translateOperand(or.getRight(), input));
+            case AndExpression and ->
+                and(translateOperand(and.getLeft(), input), translateOperand(and.getRight(), input));
             case NotExpression not -> {
-                Term operand = operand(not.getExpression(), input);
-                yield Term.of(Cel.not(operand.truthy()), Kind.BOOL).validIf(operand.valid());
+                Term operand = translateOperand(not.getExpression(), input);
+                yield Term.of(Cel.not(operand.truthyExpr()), Kind.BOOL).validIf(operand.validityExpr());
             }
             case ComparatorExpression each ->
-                compare(operand(each.getLeft(), input), each.getComparator(), operand(each.getRight(), input));
+                compare(
+                        translateOperand(each.getLeft(), input),
+                        each.getComparator(),
+                        translateOperand(each.getRight(), input));
             case FunctionExpression call ->
-                new JmesFunction(call.getName(), operands(call.getArguments(), input)).translate();
-            case MultiSelectListExpression list -> unlessNull(input, Term.list(operands(list.getExpressions(), input)));
+                new JmesFunction(call.getName(), translateOperands(call.getArguments(), input)).translate();
+            case MultiSelectListExpression list ->
+                unlessNull(input, Term.list(translateOperands(list.getExpressions(), input)));
             case MultiSelectHashExpression hash ->
                 unlessNull(
                         input,
                         Term.map(hash.getExpressions().entrySet().stream()
-                                .map(each -> Map.entry(key(each.getKey()), operand(each.getValue(), input)))
+                                .map(each -> Map.entry(
+                                        translateKey(each.getKey()), translateOperand(each.getValue(), input)))
                                 .toList()));
             default -> throw new NotConvertibleException("JMESPath slices and expression references are not supported");
         };
     }
 
-    private Term operand(JmespathExpression expression, @Nullable Term input) {
-        return term(expression, input).lenient();
+    private Term translateOperand(JmespathExpression expression, @Nullable Term input) {
+        return translateExpression(expression, input).lenient();
     }
 
-    private List<Term> operands(List<JmespathExpression> expressions, @Nullable Term input) {
-        return expressions.stream().map(each -> operand(each, input)).toList();
+    private List<Term> translateOperands(List<JmespathExpression> expressions, @Nullable Term input) {
+        return expressions.stream().map(each -> translateOperand(each, input)).toList();
     }
 
     private static Term unlessNull(@Nullable Term input, Term result) {
-        return input == null ? result : result.presentIf(input.present());
+        return input == null ? result : result.presentIf(input.presentExpr());
     }
 
-    private static Term current(@Nullable Term input) {
+    private static Term requireCurrentNode(@Nullable Term input) {
         if (input == null) {
             throw new NotConvertibleException("the variable @ is not supported; name the field instead");
         }
         return input;
     }
 
-    private Term key(String name) {
-        return quotedNames.getOrDefault(name, string(name));
+    private Term translateKey(String name) {
+        return quotedNames.getOrDefault(name, translateString(name));
     }
 
-    private Term field(String name, @Nullable Term input) {
+    private Term translateField(String name, @Nullable Term input) {
         Term literal = literals.get(name);
         if (literal != null) {
             return literal;
         }
-        String variable = key(name).constantText();
+        String variable = translateKey(name).constantText();
         // Policies often have "" or false where their authors meant a literal.
         if (variable != null
                 && variable.matches("|true|false|null")
@@ -190,7 +204,7 @@ final class JmesPath {
             return Term.MISSING;
         }
         if (input != null) {
-            return input.narrowTo(Kind.MAP).field(key(name));
+            return input.narrowTo(Kind.MAP).field(translateKey(name));
         }
         if (variable == null) {
             throw new NotConvertibleException("a variable that holds a JMESPath expression is not supported");
@@ -198,21 +212,25 @@ final class JmesPath {
         return scope.variable(variable);
     }
 
-    private Term path(Subexpression path, @Nullable Term input) {
+    private Term translatePath(Subexpression path, @Nullable Term input) {
         JmespathExpression right = path.getRight();
         if (!path.isPipe() && right instanceof Subexpression rest && !rest.isPipe()) {
-            return path(new Subexpression(new Subexpression(path.getLeft(), rest.getLeft()), rest.getRight()), input);
+            return translatePath(
+                    new Subexpression(new Subexpression(path.getLeft(), rest.getLeft()), rest.getRight()), input);
         }
         if (input == null
                 && path.getLeft() instanceof FieldExpression root
                 && root.getName().equals("request")
                 && right instanceof FieldExpression field) {
-            return scope.variable("request." + key(field.getName()).constantText());
+            return scope.variable("request." + translateKey(field.getName()).constantText());
         }
-        Term left = path.isPipe() ? operand(path.getLeft(), input) : term(path.getLeft(), input);
+        Term left =
+                path.isPipe() ? translateOperand(path.getLeft(), input) : translateExpression(path.getLeft(), input);
         Term result = right instanceof FieldExpression || right instanceof IndexExpression
-                ? term(right, left)
-                : term(right, left.assumeValid()).foundIf(left.found()).validIf(left.valid());
+                ? translateExpression(right, left)
+                : translateExpression(right, left.assumeValid())
+                        .foundIf(left.foundExpr())
+                        .validIf(left.validityExpr());
         return path.isPipe() ? result.lenient() : result;
     }
 
@@ -227,7 +245,7 @@ final class JmesPath {
                                     .map(each -> each.orElse(Cel.EMPTY_LIST))
                                     .toList()),
                             Shape.listOf(element))
-                    .presentIf(list.present());
+                    .presentIf(list.presentExpr());
         }
         Kind element = list.shape().element().kind();
         if (list.kind() != Kind.LIST || (element != Kind.LIST && element != Kind.ANY)) {
@@ -236,25 +254,26 @@ final class JmesPath {
         Loop loop = new Loop(list);
         // Without a depth, the type checker would guess the type of the elements.
         return Term.projection(
-                Cel.call(loop.filter(loop.element().present()), "flatten", "1"),
+                Cel.call(loop.filter(loop.element().presentExpr()), "flatten", "1"),
                 list.shape().element().element(),
-                list.present());
+                list.presentExpr());
     }
 
     private Term project(Term input, @Nullable JmespathExpression filter, JmespathExpression projection) {
         Term list = input.narrowTo(Kind.LIST);
         if (list.kind() != Kind.LIST) {
-            return Term.NULL.validIf(list.valid());
+            return Term.NULL.validIf(list.validityExpr());
         }
         Loop loop = new Loop(list);
-        Term selected = filter == null ? Term.constant(BooleanNode.TRUE) : operand(filter, loop.element());
-        Term value = operand(projection, loop.element());
+        Term selected = filter == null ? Term.constant(BooleanNode.TRUE) : translateOperand(filter, loop.element());
+        Term value = translateOperand(projection, loop.element());
         return Term.projection(
-                        loop.map(Cel.all(selected.truthy(), value.present()), value.cel()),
+                        loop.map(Cel.all(selected.truthyExpr(), value.presentExpr()), value.cel()),
                         value.shape().with(Presence.OPTIONAL),
-                        list.present())
-                .validIf(loop.all(Cel.all(selected.valid(), Cel.implies(selected.truthy(), value.valid()))))
-                .validIf(list.valid());
+                        list.presentExpr())
+                .validIf(loop.all(
+                        Cel.all(selected.validityExpr(), Cel.implies(selected.truthyExpr(), value.validityExpr()))))
+                .validIf(list.validityExpr());
     }
 
     private static Term or(Term left, Term right) {
@@ -263,56 +282,56 @@ final class JmesPath {
         }
         Shape shape = left.shape().or(right.shape());
         boolean sameType = shape.kind() != Kind.ANY
-                && Cel.all(right.present(), right.valid()).equals(Cel.TRUE);
+                && Cel.all(right.presentExpr(), right.validityExpr()).equals(Cel.TRUE);
         if (sameType
-                && (right.truthy().equals(Cel.FALSE)
-                        || left.assumePresent().truthy().equals(Cel.TRUE))) {
-            return Term.of(left.orElse(right.cel()), shape).validIf(left.valid());
+                && (right.truthyExpr().equals(Cel.FALSE)
+                        || left.assumePresent().truthyExpr().equals(Cel.TRUE))) {
+            return Term.of(left.orElse(right.cel()), shape).validIf(left.validityExpr());
         }
         Term first = left.kind() == Kind.BOOL ? Term.constant(BooleanNode.TRUE) : left.assumePresent();
-        return Term.choice(left.truthy(), first, right).validIf(left.valid());
+        return Term.choice(left.truthyExpr(), first, right).validIf(left.validityExpr());
     }
 
     private static Term and(Term left, Term right) {
-        if (left.kind() == Kind.BOOL && left.present().equals(Cel.TRUE)) {
-            return Term.choice(left.truthy(), right, Term.constant(BooleanNode.FALSE))
-                    .validIf(left.valid());
+        if (left.kind() == Kind.BOOL && left.presentExpr().equals(Cel.TRUE)) {
+            return Term.choice(left.truthyExpr(), right, Term.constant(BooleanNode.FALSE))
+                    .validIf(left.validityExpr());
         }
-        return Term.choice(left.truthy(), right, left.assumeValid()).validIf(left.valid());
+        return Term.choice(left.truthyExpr(), right, left.assumeValid()).validIf(left.validityExpr());
     }
 
     private static Term compare(Term left, ComparatorType comparator, Term right) {
         Term result = switch (comparator) {
-            case EQUAL -> Term.of(equal(left, right), Kind.BOOL);
-            case NOT_EQUAL -> Term.of(Cel.not(equal(left, right)), Kind.BOOL);
+            case EQUAL -> Term.of(equalExpr(left, right), Kind.BOOL);
+            case NOT_EQUAL -> Term.of(Cel.not(equalExpr(left, right)), Kind.BOOL);
             default ->
                 Term.of(Cel.compare(left.cel(), comparator.toString(), right.cel()), Kind.BOOL)
-                        .presentIf(Cel.all(isNumber(left), isNumber(right)));
+                        .presentIf(Cel.all(isNumberExpr(left), isNumberExpr(right)));
         };
         return result.dependingOn(List.of(left, right));
     }
 
-    private static String isNumber(Term term) {
-        return term.test(each -> each.ifKind(Kind.NUMBER, _ -> Cel.TRUE), Cel.FALSE);
+    private static String isNumberExpr(Term term) {
+        return term.testExpr(each -> each.ifKind(Kind.NUMBER, _ -> Cel.TRUE), Cel.FALSE);
     }
 
     /** Tests two values for equality, without conversions. */
-    static String equal(Term left, Term right) {
-        if (!left.present().equals(Cel.TRUE) && !right.present().equals(Cel.TRUE)) {
-            return Cel.compare(left.dynamic(), "==", right.dynamic());
+    static String equalExpr(Term left, Term right) {
+        if (!left.presentExpr().equals(Cel.TRUE) && !right.presentExpr().equals(Cel.TRUE)) {
+            return Cel.compare(left.dynExpr(), "==", right.dynExpr());
         }
-        return left.test(first -> right.test(second -> equalNonNull(first, second), Cel.FALSE), Cel.FALSE);
+        return left.testExpr(first -> right.testExpr(second -> equalNonNullExpr(first, second), Cel.FALSE), Cel.FALSE);
     }
 
-    private static String equalNonNull(Term left, Term right) {
+    private static String equalNonNullExpr(Term left, Term right) {
         if (left.kind() == Kind.NUMBER && right.kind() == Kind.NUMBER) {
-            return Amounts.compareNumbers(left, "==", right);
+            return TypedComparisons.compareNumbersExpr(left, "==", right);
         }
         if (left.value() != null && right.value() != null) {
             return String.valueOf(Objects.equals(left.value(), right.value()));
         }
         if (left.kind() == Kind.BOOL && right.value() instanceof BooleanNode bool) {
-            return bool.booleanValue() ? left.isTrue() : Cel.not(left.isTrue());
+            return bool.booleanValue() ? left.isTrueExpr() : Cel.not(left.isTrueExpr());
         }
         boolean known =
                 Stream.of(left, right).noneMatch(each -> each.kind() == Kind.ANY || each.kind() == Kind.INT_OR_STRING);

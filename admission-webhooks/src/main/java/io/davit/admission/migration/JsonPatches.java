@@ -39,9 +39,9 @@ final class JsonPatches {
     List<Patch> translate(JsonNode text) {
         // Kyverno substitutes variables before it parses the YAML, so quotes turn any value into a string.
         String masked = QUOTED_VARIABLE
-                .matcher(template.mask(text.asString("")))
-                .replaceAll(
-                        each -> template.placeholder(template.term(each.group()).text()));
+                .matcher(template.maskVariables(text.asString("")))
+                .replaceAll(each -> template.placeholder(
+                        template.translateMasked(each.group()).asText()));
         JsonNode operations;
         try {
             operations = YamlBody.read(masked.getBytes(StandardCharsets.UTF_8)).root();
@@ -62,8 +62,9 @@ final class JsonPatches {
             throw new NotConvertibleException(
                     "patchesJson6902 is supported only with add, replace and remove, and paths that start with /");
         }
-        List<Term> segments =
-                Stream.of(path.substring(1).split("/", -1)).map(this::segment).toList();
+        List<Term> segments = Stream.of(path.substring(1).split("/", -1))
+                .map(this::translateSegment)
+                .toList();
         Location parent = Location.root(scope.object());
         Location target = parent;
         boolean stale = false;
@@ -79,7 +80,7 @@ final class JsonPatches {
                 patches.add(creation);
             }
             stale = replacedPaths.contains(parent.path()) || shiftedLists.contains(parent.path());
-            target = isElement ? element(parent, segment) : parent.field(segment.text());
+            target = isElement ? element(parent, segment) : parent.field(segment.asText());
         }
         if (!op.equals("add")
                 && (stale || replacedPaths.contains(target.path()) || shiftedLists.contains(target.path()))) {
@@ -89,14 +90,14 @@ final class JsonPatches {
             requireDistinctRemovals(target, segments.getLast(), isElement);
             patches.add(target.removeIfPresent());
         } else {
-            Term value = Template.translateTree(operation.path("value"), template::term)
+            Term value = Template.translateTree(operation.path("value"), template::translateMasked)
                     .orFailure();
             // Kubernetes would replace a missing field, but Kyverno reports an error.
             patches.add(target.write(
                     op,
                     Cel.failUnless(
-                            op.equals("add") ? Cel.TRUE : target.value().present(),
-                            value.present().equals(Cel.TRUE) ? value.cel() : value.dynamic())));
+                            op.equals("add") ? Cel.TRUE : target.value().presentExpr(),
+                            value.presentExpr().equals(Cel.TRUE) ? value.cel() : value.dynExpr())));
             replacedPaths.add(target.path());
         }
         if (op.equals("remove") || (isElement && op.equals("add"))) {
@@ -118,8 +119,8 @@ final class JsonPatches {
         }
     }
 
-    private Term segment(String masked) {
-        Term segment = template.term(masked.replace("~1", "/").replace("~0", "~"));
+    private Term translateSegment(String masked) {
+        Term segment = template.translateMasked(masked.replace("~1", "/").replace("~0", "~"));
         if (template.variablesIn(masked).stream().anyMatch(Wildcards::canOccurIn)) {
             throw new NotConvertibleException(
                     "a variable in a path of patchesJson6902 must be an index, a name or a label value");

@@ -20,9 +20,9 @@ import tools.jackson.databind.node.ObjectNode;
 /** Maps the kinds that other engines match to the resources that admission policies match. */
 final class KindResolver {
 
-    static final String ALL = "*";
+    static final String WILDCARD = "*";
 
-    private static final Shape SUBRESOURCE = Shape.of(Kind.MAP, _ -> Shape.UNKNOWN);
+    private static final Shape SUBRESOURCE_SHAPE = Shape.of(Kind.MAP, _ -> Shape.UNKNOWN);
 
     private final List<KnownKind> knownKinds = new ArrayList<>();
     private final Set<String> builtInGroups;
@@ -57,7 +57,7 @@ final class KindResolver {
             return group.isEmpty() && resource.equals("pods") && subresource.isEmpty();
         }
 
-        ObjectNode rule(List<String> operations) {
+        ObjectNode toResourceRule(List<String> operations) {
             ObjectNode rule = Json.object();
             rule.putArray("apiGroups").add(group);
             rule.putArray("apiVersions").add(version);
@@ -68,23 +68,25 @@ final class KindResolver {
             return rule;
         }
 
-        /** Returns whether {@link #rule} matches nothing else. */
+        /** Returns whether {@link #toResourceRule} matches nothing else. */
         boolean isExact() {
-            return kind.equals(ALL);
+            return kind.equals(WILDCARD);
         }
 
         /** Returns the CEL expression that is true for exactly this target's requests. */
-        String condition() {
+        String matchExpr() {
             return Cel.all(List.of(
-                    fieldMatches("request.resource.group", group),
-                    fieldMatches("request.resource.version", version),
-                    fieldMatches("request.resource.resource", resource),
-                    fieldMatches("request.kind.kind", kind),
-                    subresource.equals(ALL) ? Cel.TRUE : Cel.in("request.?subResource.orValue('')", subresources())));
+                    fieldMatchesExpr("request.resource.group", group),
+                    fieldMatchesExpr("request.resource.version", version),
+                    fieldMatchesExpr("request.resource.resource", resource),
+                    fieldMatchesExpr("request.kind.kind", kind),
+                    subresource.equals(WILDCARD)
+                            ? Cel.TRUE
+                            : Cel.in("request.?subResource.orValue('')", subresources())));
         }
 
-        private static String fieldMatches(String field, String pattern) {
-            return pattern.equals(ALL) ? Cel.TRUE : Wildcards.matchesAny(field, List.of(pattern));
+        private static String fieldMatchesExpr(String field, String pattern) {
+            return pattern.equals(WILDCARD) ? Cel.TRUE : Wildcards.matchesAnyExpr(field, List.of(pattern));
         }
     }
 
@@ -110,11 +112,11 @@ final class KindResolver {
                         .orElseGet(SchemaShapes::ofAnyResource);
                 knownKinds.add(new KnownKind(
                         spec.path("group").asString(""),
-                        ALL,
+                        WILDCARD,
                         spec.at("/names/kind").asString(""),
                         spec.at("/names/plural").asString(""),
                         spec.path("scope").asString("").equals("Namespaced"),
-                        subresource -> subresource.matches("|status") ? shape : SUBRESOURCE));
+                        subresource -> subresource.matches("|status") ? shape : SUBRESOURCE_SHAPE));
             }
         }
     }
@@ -122,7 +124,9 @@ final class KindResolver {
     private static Shape builtInShape(ResourceDefinition definition, String name) {
         Subresource subresource = definition.subresource(name);
         StructType type = TypeTable.get().kind(subresource == null ? definition.kind() : subresource.kind());
-        return type == null || (subresource == null && !name.isEmpty()) ? SUBRESOURCE : SchemaShapes.ofBuiltIn(type);
+        return type == null || (subresource == null && !name.isEmpty())
+                ? SUBRESOURCE_SHAPE
+                : SchemaShapes.ofBuiltIn(type);
     }
 
     private Shape unknownShape(Target target) {
@@ -133,8 +137,8 @@ final class KindResolver {
         return knownKinds.stream()
                 .filter(each -> each.group().equals(group)
                         && each.resource().equals(resource)
-                        && (version.equals(ALL)
-                                || each.version().equals(ALL)
+                        && (version.equals(WILDCARD)
+                                || each.version().equals(WILDCARD)
                                 || each.version().equals(version)));
     }
 
@@ -142,12 +146,14 @@ final class KindResolver {
         return find(target.group(), target.version(), target.resource())
                 .map(each -> each.shapes().apply(target.subresource()))
                 .reduce(Shape::or)
-                .orElseGet(() -> target.subresource().isEmpty() ? unknownShape(target) : SUBRESOURCE);
+                .orElseGet(() -> target.subresource().isEmpty() ? unknownShape(target) : SUBRESOURCE_SHAPE);
     }
 
     /** Returns whether a target matches only custom resources. */
     boolean isCustom(Target target) {
-        return target.group().equals(ALL) ? !Wildcards.occurIn(target.kind()) : !builtInGroups.contains(target.group());
+        return target.group().equals(WILDCARD)
+                ? !Wildcards.occurIn(target.kind())
+                : !builtInGroups.contains(target.group());
     }
 
     LookupResource lookupResource(String apiVersion, String resource) {
@@ -170,28 +176,29 @@ final class KindResolver {
      */
     List<Target> resolve(String group, String version, String kind, String subresource) {
         if (List.of(group, version, subresource).stream()
-                .anyMatch(each -> Wildcards.occurIn(each) && !each.equals(ALL))) {
+                .anyMatch(each -> Wildcards.occurIn(each) && !each.equals(WILDCARD))) {
             throw new NotConvertibleException("the kind " + kind + " has a partial wildcard in its group or version");
         }
         List<Target> targets = knownKinds.stream()
                 .filter(each -> each.kind().equals(kind)
-                        && (group.equals(ALL) || each.group().equals(group)))
-                .map(each -> new Target(each.group(), version, each.resource(), subresource, ALL, each.namespaced()))
+                        && (group.equals(WILDCARD) || each.group().equals(group)))
+                .map(each ->
+                        new Target(each.group(), version, each.resource(), subresource, WILDCARD, each.namespaced()))
                 .distinct()
                 .toList();
-        boolean closed = builtInGroups.contains(group) || (!group.equals(ALL) && !group.contains("."));
+        boolean closed = builtInGroups.contains(group) || (!group.equals(WILDCARD) && !group.contains("."));
         if (!targets.isEmpty() || (closed && !Wildcards.occurIn(kind))) {
             return targets;
         }
-        if (!subresource.isEmpty() && !kind.equals(ALL)) {
+        if (!subresource.isEmpty() && !kind.equals(WILDCARD)) {
             throw new NotConvertibleException(
                     "the resource of the kind " + kind + " is unknown; add its CRD to the files");
         }
         if (Set.of("Scale", "Eviction", "Binding", "PodExecOptions", "PodAttachOptions", "PodPortForwardOptions")
                         .contains(kind)
-                && group.equals(ALL)) {
+                && group.equals(WILDCARD)) {
             return List.of();
         }
-        return List.of(new Target(group, version, ALL, subresource, kind, false));
+        return List.of(new Target(group, version, WILDCARD, subresource, kind, false));
     }
 }

@@ -47,10 +47,10 @@ final class KyvernoLibraries {
                 .toList()
                 .reversed()) {
             String tail = text.substring(call.end() - 1);
-            int close = CelSyntax.outline(tail).indexOf(')');
+            int close = CelSyntax.maskNestedContent(tail).indexOf(')');
             if (close > 0) {
                 text = text.substring(0, call.start())
-                        + replacement(
+                        + rewriteCall(
                                 call.group(1).replaceAll("\\s", ""),
                                 CelSyntax.split(tail.substring(1, close), ","),
                                 tail.substring(close + 1));
@@ -68,52 +68,52 @@ final class KyvernoLibraries {
     }
 
     /** Returns the replacement for a call and the text that follows it. */
-    private String replacement(String function, List<String> arguments, String rest) {
+    private String rewriteCall(String function, List<String> arguments, String rest) {
         Matcher next = MEMBER.matcher(rest);
         String member = next.lookingAt() ? next.group(1) : "";
         String afterMember = member.isEmpty() ? rest : rest.substring(next.end());
         String first = Cel.operand(arguments.getFirst());
         return switch (function + "/" + arguments.size()) {
             case "resource.Get/4" ->
-                lookup(arguments).get(argument(arguments.get(3))).cel() + rest;
+                translateLookup(arguments).get(parseArgument(arguments.get(3))).cel() + rest;
             case "resource.List/3" -> {
-                Term items = lookup(arguments).list();
+                Term items = translateLookup(arguments).list();
                 yield member.equals("items")
-                        ? items.dynamic() + afterMember
-                        : Term.singleFieldObject("items", items).dynamic() + rest;
+                        ? items.dynExpr() + afterMember
+                        : Term.singleFieldObject("items", items).dynExpr() + rest;
             }
             case "parseServiceAccount/1" ->
                 member.matches("Name|Namespace")
-                        ? Cel.parenthesize(serviceAccount(first, member.equals("Name"))) + afterMember
-                        : "{'Name': " + serviceAccount(first, true) + ", 'Namespace': " + serviceAccount(first, false)
-                                + "}" + rest;
+                        ? Cel.parenthesize(serviceAccountPartExpr(first, member.equals("Name"))) + afterMember
+                        : "{'Name': " + serviceAccountPartExpr(first, true) + ", 'Namespace': "
+                                + serviceAccountPartExpr(first, false) + "}" + rest;
             case "image/1", "parseImageReference/1" ->
                 ImageReferences.translateMethod(first, member)
                         .map(each -> Cel.operand(each) + afterMember)
-                        .orElseGet(() -> ImageReferences.parts(first) + rest);
+                        .orElseGet(() -> ImageReferences.partsExpr(first) + rest);
             default ->
                 throw new NotConvertibleException(
                         "this call of Kyverno's CEL function " + function + " is not supported");
         };
     }
 
-    private ObjectLookup lookup(List<String> arguments) {
-        String apiVersion = argument(arguments.get(0)).constantText();
-        String resource = argument(arguments.get(1)).constantText();
+    private ObjectLookup translateLookup(List<String> arguments) {
+        String apiVersion = parseArgument(arguments.get(0)).constantText();
+        String resource = parseArgument(arguments.get(1)).constantText();
         if (apiVersion == null || resource == null) {
             throw new NotConvertibleException(
                     "resource.Get and resource.List need a constant API version and resource");
         }
-        return new ObjectLookup(draft, kinds.lookupResource(apiVersion, resource), argument(arguments.get(2)));
+        return new ObjectLookup(draft, kinds.lookupResource(apiVersion, resource), parseArgument(arguments.get(2)));
     }
 
-    private static Term argument(String cel) {
+    private static Term parseArgument(String cel) {
         Matcher string = STRING.matcher(cel);
         return string.matches() ? Term.constant(string.group(2)) : Term.of(Cel.operand(cel), Kind.NAME);
     }
 
     /** Returns the name or the namespace in a service account's user name, and the empty string for other users. */
-    static String serviceAccount(String user, boolean name) {
+    static String serviceAccountPartExpr(String user, boolean name) {
         return "%s.matches('^system:serviceaccount:.*:') ? %s.split(':')[%d] : ''".formatted(user, user, name ? 3 : 2);
     }
 }

@@ -61,12 +61,12 @@ final class KyvernoMatch {
 
     private List<Target> targets(JsonNode filter) {
         return Fields.strings(filter.path(RESOURCES), "kinds").stream()
-                .flatMap(each -> resolve(each).stream())
+                .flatMap(each -> resolveKindSelector(each).stream())
                 .toList();
     }
 
     /** Parses {@code [[group/]version/]Kind[/subresource]}. */
-    private List<Target> resolve(String selector) {
+    private List<Target> resolveKindSelector(String selector) {
         List<String> parts = new ArrayList<>(List.of(selector.split("/", -1)));
         String last = parts.getLast();
         String subresource = "";
@@ -77,8 +77,8 @@ final class KyvernoMatch {
             parts.set(parts.size() - 1, last.substring(0, last.indexOf('.')));
         }
         String kind = parts.removeLast();
-        String version = parts.isEmpty() ? KindResolver.ALL : parts.removeLast();
-        String group = parts.isEmpty() ? KindResolver.ALL : parts.removeLast();
+        String version = parts.isEmpty() ? KindResolver.WILDCARD : parts.removeLast();
+        String group = parts.isEmpty() ? KindResolver.WILDCARD : parts.removeLast();
         if (!parts.isEmpty()
                 || !kind.matches("[A-Z*].*")
                 || !VERSION.matcher(version).matches()) {
@@ -125,11 +125,11 @@ final class KyvernoMatch {
                 }
             }
             JsonNode rest = single ? remainingFilter(filter, targets, draft) : filter;
-            terms.add(condition(rest, draft));
+            terms.add(translateFilter(rest, draft));
         }
         draft.addMatchCondition("kyverno-match", any ? Cel.any(terms) : Cel.all(terms));
         List<String> excluded = filters(rule.path("exclude")).stream()
-                .map(each -> each.valueStream().anyMatch(Fields::isSet) ? condition(each, draft) : Cel.FALSE)
+                .map(each -> each.valueStream().anyMatch(Fields::isSet) ? translateFilter(each, draft) : Cel.FALSE)
                 .toList();
         draft.addMatchCondition(
                 "kyverno-exclude",
@@ -172,7 +172,7 @@ final class KyvernoMatch {
             return List.of("CONNECT");
         }
         List<String> operations = new ArrayList<>(List.of("CREATE", "UPDATE"));
-        if (target.subresource().equals(KindResolver.ALL)) {
+        if (target.subresource().equals(KindResolver.WILDCARD)) {
             operations.add("CONNECT");
         }
         if (rule.toString().contains("DELETE") || !rule.path("validate").hasNonNull("cel")) {
@@ -183,7 +183,7 @@ final class KyvernoMatch {
         return operations;
     }
 
-    private String condition(JsonNode filter, PolicyDraft draft) {
+    private String translateFilter(JsonNode filter, PolicyDraft draft) {
         Fields.allowOnly(filter, "match or exclude", RESOURCES, "subjects", "roles", "clusterRoles");
         JsonNode resources = filter.path(RESOURCES);
         Fields.allowOnly(
@@ -201,31 +201,31 @@ final class KyvernoMatch {
         List<String> terms = new ArrayList<>();
         List<Target> targets = targets(filter);
         if (!targets.isEmpty()) {
-            terms.add(Cel.any(targets.stream().map(Target::condition).toList()));
+            terms.add(Cel.any(targets.stream().map(Target::matchExpr).toList()));
         }
-        terms.add(oneOf("request.operation", Fields.strings(resources, OPERATIONS)));
-        terms.add(oneOf(name, Fields.strings(resources, "names")));
-        terms.add(oneOf(
+        terms.add(matchesAnyExpr("request.operation", Fields.strings(resources, OPERATIONS)));
+        terms.add(matchesAnyExpr(name, Fields.strings(resources, "names")));
+        terms.add(matchesAnyExpr(
                 name,
                 Stream.of(resources.path("name").asString(""))
                         .filter(each -> !each.isEmpty())
                         .toList()));
-        terms.add(oneOf(Cel.NAMESPACE, Fields.strings(resources, "namespaces")));
+        terms.add(matchesAnyExpr(Cel.NAMESPACE, Fields.strings(resources, "namespaces")));
         terms.add(Cel.hasEntries(Cel.METADATA + ".?annotations.orValue({})", resources.path("annotations")));
-        terms.add(Cel.selects(resources.path("selector"), Cel.METADATA + ".?labels.orValue({})"));
+        terms.add(Cel.matchesSelector(resources.path("selector"), Cel.METADATA + ".?labels.orValue({})"));
         if (Fields.isSet(resources.path(NAMESPACE_SELECTOR))) {
             if (Stream.concat(targets.stream(), targets().stream())
                     .anyMatch(each -> each.resource().equals("namespaces"))) {
                 throw new NotConvertibleException(
                         "the meaning of a namespaceSelector for Namespaces depends on the Kyverno version");
             }
-            terms.add(Cel.selects(
+            terms.add(Cel.matchesSelector(
                     resources.path(NAMESPACE_SELECTOR),
                     "(dyn(namespaceObject) == null ? dyn({}) : dyn(namespaceObject).metadata.?labels.orValue({}))"));
         }
         if (Fields.isSet(filter.path("subjects"))) {
             terms.add(Cel.any(Fields.list(filter, "subjects").stream()
-                    .map(KyvernoMatch::subject)
+                    .map(KyvernoMatch::translateSubject)
                     .toList()));
         }
         for (String field : List.of("roles", "clusterRoles")) {
@@ -238,19 +238,19 @@ final class KyvernoMatch {
         return Cel.all(terms);
     }
 
-    private static String oneOf(String value, List<String> patterns) {
-        return patterns.isEmpty() ? Cel.TRUE : Wildcards.matchesAny(value, patterns);
+    private static String matchesAnyExpr(String value, List<String> patterns) {
+        return patterns.isEmpty() ? Cel.TRUE : Wildcards.matchesAnyExpr(value, patterns);
     }
 
-    private static String subject(JsonNode subject) {
+    private static String translateSubject(JsonNode subject) {
         String name = subject.path("name").asString("");
         String user = "request.userInfo.?username.orValue('')";
         return switch (subject.path("kind").asString("")) {
-            case "User" -> Wildcards.matchesAny(user, List.of(name));
+            case "User" -> Wildcards.matchesAnyExpr(user, List.of(name));
             case "Group" ->
-                "request.userInfo.?groups.orValue([]).exists(g, " + Wildcards.matchesAny("g", List.of(name)) + ")";
+                "request.userInfo.?groups.orValue([]).exists(g, " + Wildcards.matchesAnyExpr("g", List.of(name)) + ")";
             case "ServiceAccount" ->
-                Wildcards.matchesAny(
+                Wildcards.matchesAnyExpr(
                         user,
                         List.of("system:serviceaccount:"
                                 + subject.path("namespace").asString("") + ":" + name));

@@ -52,7 +52,8 @@ final class KyvernoPolicies {
             enablePodTemplates(
                     draft,
                     rule,
-                    controllers(Meta.of(source.object()).annotations().getOrDefault(AUTOGEN_ANNOTATION, "all")));
+                    toPodTemplatesAnnotation(
+                            Meta.of(source.object()).annotations().getOrDefault(AUTOGEN_ANNOTATION, "all")));
         }
         boolean ignoresErrors = spec.path(WEBHOOK)
                 .path("failurePolicy")
@@ -82,13 +83,13 @@ final class KyvernoPolicies {
             default -> ValidateRule.translate(rule, preconditions, scope, ignoresErrors);
         }
         if (type.equals(POD_SECURITY) || ValidateRule.TYPES.contains(type)) {
-            draft.annotate(PolicyObjects.ALLOW_EXISTING_VIOLATIONS, existingViolations(rule, scope));
+            draft.annotate(PolicyObjects.ALLOW_EXISTING_VIOLATIONS_ANNOTATION, existingViolationsMode(rule, scope));
         }
         return draft;
     }
 
     /** Kyverno admits an update if creating the old object would fail too, with whatever message. */
-    private static String existingViolations(JsonNode rule, Scope scope) {
+    private static String existingViolationsMode(JsonNode rule, Scope scope) {
         JsonNode validate = rule.path("validate");
         if (!validate.path("allowExistingViolations").asBoolean(true)
                 || !scope.operations().contains("CREATE")
@@ -223,8 +224,8 @@ final class KyvernoPolicies {
                         && each.path("mutate").findValue("patchesJson6902") == null);
     }
 
-    /** Converts a list of kinds into the value of {@link PolicyObjects#POD_TEMPLATES}; empty for none. */
-    private static String controllers(String kinds) {
+    /** Converts a list of kinds into the value of {@link PolicyObjects#POD_TEMPLATES_ANNOTATION}; empty for none. */
+    private static String toPodTemplatesAnnotation(String kinds) {
         return switch (kinds) {
             case "all" -> "true";
             case "none", "" -> "";
@@ -241,7 +242,7 @@ final class KyvernoPolicies {
         if (controllers.isEmpty()) {
             return;
         }
-        draft.annotate(PolicyObjects.POD_TEMPLATES, controllers);
+        draft.annotate(PolicyObjects.POD_TEMPLATES_ANNOTATION, controllers);
         List<String> operations = draft.constraints().findValues("operations").stream()
                 .flatMap(JsonNode::valueStream)
                 .map(each -> each.asString(""))
@@ -264,7 +265,7 @@ final class KyvernoPolicies {
                 : Fields.list(spec, "validationFailureActionOverrides");
         String action = validate.path("failureAction")
                 .asString(spec.path("validationFailureAction").asString("Audit"));
-        List<ObjectNode> bindings = new ArrayList<>(List.of(draft.addBinding(actions(action, warn))));
+        List<ObjectNode> bindings = new ArrayList<>(List.of(draft.addBinding(translateActions(action, warn))));
         List<String> overridden = new ArrayList<>();
         for (JsonNode each : overrides) {
             Fields.allowOnly(each, "an override of the failure action", "action", "namespaces");
@@ -277,7 +278,8 @@ final class KyvernoPolicies {
                         "the failure action can be overridden only for namespaced kinds, and without wildcards");
             }
             if (!namespaces.isEmpty()) {
-                bindings.add(draft.addBinding(actions(each.path("action").asString(""), warn)));
+                bindings.add(
+                        draft.addBinding(translateActions(each.path("action").asString(""), warn)));
                 selectNamespaces(bindings.getLast(), "In", namespaces);
                 overridden.addAll(namespaces);
             }
@@ -296,7 +298,7 @@ final class KyvernoPolicies {
                 .putArray("values")::add);
     }
 
-    private static List<String> actions(String action, boolean warn) {
+    private static List<String> translateActions(String action, boolean warn) {
         return switch (action) {
             case "Enforce", "enforce" -> List.of("Deny");
             case "Audit", "audit" -> warn ? List.of("Audit", "Warn") : List.of("Audit");
@@ -307,7 +309,7 @@ final class KyvernoPolicies {
 
     /** Starts a policy, which is confined to the namespace of a namespaced original. */
     private static PolicyDraft newDraft(Manifest source, boolean mutates, String suffix) {
-        String kind = mutates ? PolicyObjects.MUTATING : PolicyObjects.VALIDATING;
+        String kind = mutates ? PolicyObjects.MUTATING_KIND : PolicyObjects.VALIDATING_KIND;
         Meta meta = Meta.of(source.object());
         if (!source.kind().kind().equals("Policy") && !source.kind().kind().startsWith("Namespaced")) {
             return new PolicyDraft(kind, meta.name() + suffix, source);

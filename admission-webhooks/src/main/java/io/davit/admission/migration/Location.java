@@ -28,7 +28,7 @@ record Location(Term value, List<Term> pointer, String region) {
         Term segment = text == null
                 ? Term.of("jsonpatch.escapeKey(" + name.cel() + ")", Kind.NAME)
                 : Term.constant(text.replace("~", "~0").replace("/", "~1"));
-        boolean fixed = child.kind() == Kind.MAP && child.present().equals(Cel.TRUE);
+        boolean fixed = child.kind() == Kind.MAP && child.presentExpr().equals(Cel.TRUE);
         return new Location(
                 child,
                 childPointer(segment),
@@ -61,11 +61,11 @@ record Location(Term value, List<Term> pointer, String region) {
     }
 
     Patch createIfAbsent(String empty) {
-        return new Patch(Cel.not(value.present()), add(empty).operations(), Patch.Effect.PREPARE, region);
+        return new Patch(Cel.not(value.presentExpr()), add(empty).operations(), Patch.Effect.PREPARE, region);
     }
 
     Patch removeIfPresent() {
         return new Patch(
-                value.present(), "[JSONPatch{op: 'remove', path: " + path() + "}]", Patch.Effect.WRITE, region);
+                value.presentExpr(), "[JSONPatch{op: 'remove', path: " + path() + "}]", Patch.Effect.WRITE, region);
     }
 }

@@ -43,7 +43,7 @@ final class Loop {
         Shape shape = list.shape().element();
         element = Term.of(variable, shape)
                 .presentIf(shape.presence() == Shape.Presence.NULLABLE ? variable + " != null" : Cel.TRUE);
-        Matcher plural = PLURAL.matcher(CelSyntax.outline(list.cel()));
+        Matcher plural = PLURAL.matcher(CelSyntax.maskNestedContent(list.cel()));
         String singular = plural.find() ? plural.group(1).toLowerCase(Locale.ROOT) : "item";
         preferredName = RESERVED.contains(singular) ? "item" : singular;
     }
@@ -58,15 +58,16 @@ final class Loop {
         return Term.projection(
                 Cel.call(map.orElse("{}"), "transformList", "key", "value", "value"),
                 map.shape().element(),
-                map.present());
+                map.presentExpr());
     }
 
     /** Returns a list as it is, and any other value as a list of one. */
     static Term asList(Term value) {
         return switch (value.kind()) {
             case LIST -> value;
-            case ANY -> Term.projection("[" + value.orElse("dyn([])") + "].flatten(1)", Shape.UNKNOWN, value.present());
-            default -> Term.list(List.of(value.assumePresent())).presentIf(value.present());
+            case ANY ->
+                Term.projection("[" + value.orElse("dyn([])") + "].flatten(1)", Shape.UNKNOWN, value.presentExpr());
+            default -> Term.list(List.of(value.assumePresent())).presentIf(value.presentExpr());
         };
     }
 
@@ -82,7 +83,7 @@ final class Loop {
 
     private static Optional<Term> singleElement(Term list) {
         return list.members()
-                .filter(each -> each.size() == 1 && list.present().equals(Cel.TRUE))
+                .filter(each -> each.size() == 1 && list.presentExpr().equals(Cel.TRUE))
                 .map(List::getFirst);
     }
 

@@ -36,16 +36,16 @@ final class MutateRule {
         Fields.allowOnly(mutate, "mutate", MERGE, JSON_PATCH, FOREACH, "mutateExistingOnPolicyUpdate");
         PolicyDraft draft = scope.draft();
         draft.spec().put("reinvocationPolicy", "Never");
-        Condition applies = preconditions.andThen(substitution(mutate, scope));
+        Condition applies = preconditions.andThen(substitutionCondition(mutate, scope));
         draft.addMatchCondition(PRECONDITIONS, applies.orFailure());
         switch (Fields.oneOf(mutate, TYPES)) {
             case MERGE -> {
                 StrategicMerge.Result result = new StrategicMerge(scope, null).translate(mutate.path(MERGE));
                 // A false condition would outweigh the error of the preconditions.
-                draft.addMatchCondition("anchors", Cel.implies(applies.valid(), result.condition()));
-                add(result.patches(), draft);
+                draft.addMatchCondition("anchors", Cel.implies(applies.validityExpr(), result.condition()));
+                addMutation(result.patches(), draft);
             }
-            case JSON_PATCH -> add(new JsonPatches(scope, null).translate(mutate.path(JSON_PATCH)), draft);
+            case JSON_PATCH -> addMutation(new JsonPatches(scope, null).translate(mutate.path(JSON_PATCH)), draft);
             default -> translateDeclarations(Fields.list(mutate, FOREACH), scope);
         }
     }
@@ -59,10 +59,10 @@ final class MutateRule {
         List<Patch> applied = new ArrayList<>();
         List<Patch> pending = new ArrayList<>();
         for (JsonNode each : declarations) {
-            List<Patch> patches = forEach(each, scope);
+            List<Patch> patches = translateForEach(each, scope);
             String expression = Patch.expression(patches);
             if (dependsOn(expression, pending)) {
-                add(pending, draft);
+                addMutation(pending, draft);
                 applied.addAll(pending);
                 pending.clear();
             }
@@ -73,20 +73,20 @@ final class MutateRule {
             }
             pending.addAll(patches);
         }
-        add(pending, draft);
+        addMutation(pending, draft);
     }
 
     /** Kyverno substitutes all variables first, also in the parts of a patch that anchors then skip. */
-    private static Condition substitution(JsonNode owner, Scope scope) {
+    private static Condition substitutionCondition(JsonNode owner, Scope scope) {
         JsonNode patch = owner.path(MERGE);
-        return new Condition(Anchor.occursIn(patch) ? Template.canSubstitute(patch, scope) : Cel.TRUE, Cel.TRUE);
+        return new Condition(Anchor.occursIn(patch) ? Template.canSubstituteExpr(patch, scope) : Cel.TRUE, Cel.TRUE);
     }
 
     private static boolean dependsOn(String expression, List<Patch> patches) {
         return patches.stream().anyMatch(each -> CelSyntax.mentionsField(expression, each.region()));
     }
 
-    private static void add(List<Patch> patches, PolicyDraft draft) {
+    private static void addMutation(List<Patch> patches, PolicyDraft draft) {
         String expression = Patch.expression(patches);
         if (expression.equals(Cel.EMPTY_LIST)) {
             throw new NotConvertibleException("its patch never changes anything");
@@ -96,13 +96,13 @@ final class MutateRule {
                 .addObject()
                 .put("patchType", "JSONPatch")
                 .putObject("jsonPatch")
-                .put("expression", CelLayout.of(expression));
+                .put("expression", CelLayout.format(expression));
     }
 
-    private static List<Patch> forEach(JsonNode declaration, Scope outer) {
+    private static List<Patch> translateForEach(JsonNode declaration, Scope outer) {
         Fields.allowOnly(declaration, FOREACH, "list", "order", "context", PRECONDITIONS, MERGE, JSON_PATCH, FOREACH);
         String type = Fields.oneOf(declaration, TYPES);
-        Term list = ValidateRule.list(declaration, outer).strict();
+        Term list = ValidateRule.translateList(declaration, outer).strict();
         Loop loop = new Loop(Loop.asList(list));
         Scope scope = ContextEntries.addTo(outer.enterLoop(loop), declaration);
         boolean descending = declaration
@@ -110,9 +110,9 @@ final class MutateRule {
                 .asString(type.equals(MERGE) ? "Descending" : "")
                 .equals("Descending");
         String selected = Cel.all(
-                loop.element().present(),
+                loop.element().presentExpr(),
                 Condition.of(declaration.path(PRECONDITIONS), scope)
-                        .andThen(substitution(declaration, scope))
+                        .andThen(substitutionCondition(declaration, scope))
                         .orFailure());
         Iteration iteration = new Iteration(loop, selected, descending);
         List<Patch> patches;
@@ -129,7 +129,7 @@ final class MutateRule {
         } else if (type.equals(JSON_PATCH)) {
             patches = new JsonPatches(scope, iteration).translate(declaration.path(JSON_PATCH));
         } else if (Fields.list(declaration, FOREACH).size() == 1) {
-            patches = forEach(declaration.path(FOREACH).path(0), scope);
+            patches = translateForEach(declaration.path(FOREACH).path(0), scope);
         } else {
             throw new NotConvertibleException("a nested foreach is supported only with one declaration");
         }

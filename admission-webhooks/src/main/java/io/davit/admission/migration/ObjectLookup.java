@@ -25,10 +25,10 @@ final class ObjectLookup {
         String constant = namespace.constantText();
         boolean implied = !resource.namespaced() || OWN_NAMESPACE.contains(namespace.cel());
         dynamicNamespace = !implied && constant == null;
-        String watched = implied ? "" : constant == null || constant.isEmpty() ? KindResolver.ALL : constant;
+        String watched = implied ? "" : constant == null || constant.isEmpty() ? KindResolver.WILDCARD : constant;
         Shape shape = resource.shape()
                 .withField("metadata", resource.shape().field("metadata").withRequiredField("name"));
-        objects = Term.of(draft.variables().lookup(resource, watched), Shape.of(Kind.MAP, _ -> shape));
+        objects = Term.of(draft.variables().declareLookup(resource, watched), Shape.of(Kind.MAP, _ -> shape));
     }
 
     /** Returns an object, whose absence is an error. */

@@ -19,9 +19,9 @@ final class ObjectPattern {
     /**
      * A value passes a pattern, is skipped because of a conditional anchor, or fails.
      *
-     * @param admitted a short form of "passed or skipped"
+     * @param admittedExpr a short form of "passed or skipped"
      */
-    record Match(String passed, String skipped, String admitted) {
+    record Match(String passedExpr, String skippedExpr, String admittedExpr) {
 
         static final Match PASS = of(Cel.TRUE);
         static final Match FAIL = of(Cel.FALSE);
@@ -36,18 +36,20 @@ final class ObjectPattern {
 
         /** The first part that does not pass decides. */
         Match andThen(Match next) {
-            String continues = admitted.equals(Cel.TRUE) ? Cel.TRUE : passed;
+            String continues = admittedExpr.equals(Cel.TRUE) ? Cel.TRUE : passedExpr;
             return new Match(
-                    Cel.all(passed, next.passed),
-                    Cel.any(skipped, Cel.all(continues, next.skipped)),
-                    next.admitted.equals(Cel.TRUE) ? admitted : Cel.any(skipped, Cel.all(admitted, next.admitted)));
+                    Cel.all(passedExpr, next.passedExpr),
+                    Cel.any(skippedExpr, Cel.all(continues, next.skippedExpr)),
+                    next.admittedExpr.equals(Cel.TRUE)
+                            ? admittedExpr
+                            : Cel.any(skippedExpr, Cel.all(admittedExpr, next.admittedExpr)));
         }
 
         Match onlyIf(String condition, Match fallback) {
             return new Match(
-                    Cel.choose(condition, passed, fallback.passed),
-                    Cel.choose(condition, skipped, fallback.skipped),
-                    Cel.choose(condition, admitted, fallback.admitted));
+                    Cel.booleanConditional(condition, passedExpr, fallback.passedExpr),
+                    Cel.booleanConditional(condition, skippedExpr, fallback.skippedExpr),
+                    Cel.booleanConditional(condition, admittedExpr, fallback.admittedExpr));
         }
     }
 
@@ -62,44 +64,45 @@ final class ObjectPattern {
 
     /** A null fails a map or a list, and is zero to a scalar. */
     private Match matchNull(JsonNode pattern) {
-        return pattern.isContainer() ? Match.FAIL : Match.of(ScalarPattern.test(Term.NULL, pattern, template));
+        return pattern.isContainer() ? Match.FAIL : Match.of(ScalarPattern.translate(Term.NULL, pattern, template));
     }
 
     /** An anchor tells a null value from a missing key. */
     private Match matchIfExists(Term value, String exists, JsonNode pattern, String path, Match fallback) {
-        return exists.equals(value.present())
+        return exists.equals(value.presentExpr())
                 ? match(value, pattern, path, fallback)
                 : match(value.assumePresent().presentIf(value.cel() + " != null"), pattern, path, matchNull(pattern))
                         .onlyIf(exists, fallback);
     }
 
     private Match match(Term value, JsonNode pattern, String path, Match ifAbsent) {
-        if (value.present().equals(Cel.FALSE)) {
+        if (value.presentExpr().equals(Cel.FALSE)) {
             return ifAbsent;
         }
         if (!pattern.isContainer()) {
-            return Match.of(value.test(each -> ScalarPattern.test(each, pattern, template), ifAbsent.passed));
+            return Match.of(
+                    value.testExpr(each -> ScalarPattern.translate(each, pattern, template), ifAbsent.passedExpr));
         }
         Kind kind = pattern.isArray() ? Kind.LIST : Kind.MAP;
         if (value.kind() == Kind.ANY) {
             Term typed = value.assumePresent().narrowTo(kind);
             // The test of the type also excludes null.
             String existing = ifAbsent.equals(Match.FAIL)
-                    ? Cel.withoutOperands(value.present(), value.cel() + " != null")
-                    : value.present();
+                    ? Cel.withoutOperands(value.presentExpr(), value.cel() + " != null")
+                    : value.presentExpr();
             return match(typed.assumePresent(), pattern, path, Match.FAIL)
-                    .onlyIf(typed.present(), Match.FAIL)
+                    .onlyIf(typed.presentExpr(), Match.FAIL)
                     .onlyIf(existing, ifAbsent);
         }
         if (value.kind() != kind) {
-            return Match.FAIL.onlyIf(value.present(), ifAbsent);
+            return Match.FAIL.onlyIf(value.presentExpr(), ifAbsent);
         }
         Function<Term, Match> content =
                 each -> pattern.isArray() ? matchList(each, pattern) : matchMap(each, pattern, path);
         // The test for presence is redundant if an empty value has the same result.
         return content.apply(Term.MISSING).equals(ifAbsent)
                 ? content.apply(value)
-                : content.apply(value.assumePresent()).onlyIf(value.present(), ifAbsent);
+                : content.apply(value.assumePresent()).onlyIf(value.presentExpr(), ifAbsent);
     }
 
     /** Only the first element of the pattern counts. The list is skipped if all of its elements are. */
@@ -107,18 +110,18 @@ final class ObjectPattern {
         if (pattern.isEmpty() || pattern.path(0).isArray()) {
             throw new NotConvertibleException("a pattern has an empty or nested list");
         }
-        if (list.present().equals(Cel.FALSE)) {
+        if (list.presentExpr().equals(Cel.FALSE)) {
             return Match.PASS;
         }
         if (!pattern.path(0).isContainer()) {
-            return Match.of(ScalarPattern.test(list, pattern.path(0), template));
+            return Match.of(ScalarPattern.translate(list, pattern.path(0), template));
         }
         Loop loop = new Loop(list);
         Match element = match(loop.element(), pattern.path(0));
-        String admitted = loop.all(element.admitted);
-        String skipped = element.skipped.equals(Cel.FALSE)
+        String admitted = loop.all(element.admittedExpr);
+        String skipped = element.skippedExpr.equals(Cel.FALSE)
                 ? Cel.FALSE
-                : Cel.all(loop.exists(Cel.TRUE), loop.all(element.skipped));
+                : Cel.all(loop.exists(Cel.TRUE), loop.all(element.skippedExpr));
         return new Match(Cel.all(admitted, Cel.not(skipped)), skipped, admitted);
     }
 
@@ -126,11 +129,12 @@ final class ObjectPattern {
         boolean hasWildcardKeys = path.endsWith("/metadata/labels") || path.endsWith("/metadata/annotations");
         return evaluationOrder(pattern).reversed().stream()
                 .map(key -> {
-                    Anchor anchor = Anchor.of(template.mask(key));
-                    Term name = template.term(anchor.field()).text();
+                    Anchor anchor = Anchor.of(template.maskVariables(key));
+                    Term name = template.translateMasked(anchor.field()).asText();
                     Term value = map.field(name);
-                    String exists =
-                            value.shape().presence() == Shape.Presence.NULLABLE ? map.has(name) : value.present();
+                    String exists = value.shape().presence() == Shape.Presence.NULLABLE
+                            ? map.hasKeyExpr(name)
+                            : value.presentExpr();
                     if (hasWildcardKeys && Wildcards.canOccurIn(name)) {
                         return matchWildcardField(map, name, anchor, pattern.path(key));
                     }
@@ -161,22 +165,22 @@ final class ObjectPattern {
         return switch (anchor.type()) {
             case NONE ->
                 pattern.asString("").equals("*")
-                        ? Match.of(value.present())
+                        ? Match.of(value.presentExpr())
                         : match(value, pattern, path, matchNull(pattern));
             case EQUALITY -> matchIfExists(value, exists, pattern, path, Match.PASS);
             case NEGATION -> Match.of(Cel.not(exists));
-            case CONDITIONAL -> Match.skippedUnless(matchIfExists(value, exists, pattern, path, Match.FAIL).passed);
-            case GLOBAL -> Match.skippedUnless(matchIfExists(value, exists, pattern, path, Match.PASS).passed);
+            case CONDITIONAL -> Match.skippedUnless(matchIfExists(value, exists, pattern, path, Match.FAIL).passedExpr);
+            case GLOBAL -> Match.skippedUnless(matchIfExists(value, exists, pattern, path, Match.PASS).passedExpr);
             case EXISTENCE -> {
                 if (!pattern.isArray() || !pattern.valueStream().allMatch(JsonNode::isObject)) {
                     throw new NotConvertibleException("^(" + anchor.field() + ") must be a list of objects");
                 }
                 Term elements = value.narrowTo(Kind.LIST);
-                yield Match.of(elements.test(
+                yield Match.of(elements.testExpr(
                         list -> Cel.all(pattern.valueStream()
-                                .map(each -> Loop.anyOf(list, element -> match(element, each).passed))
+                                .map(each -> Loop.anyOf(list, element -> match(element, each).passedExpr))
                                 .toList()),
-                        exists.equals(elements.present()) ? Cel.TRUE : Cel.not(exists)));
+                        exists.equals(elements.presentExpr()) ? Cel.TRUE : Cel.not(exists)));
             }
             case ADD_IF_ABSENT ->
                 throw new NotConvertibleException("+(" + anchor.field() + ") is not valid in a pattern");
@@ -189,15 +193,16 @@ final class ObjectPattern {
             map.shape().element().requireKnown("the key " + anchor.field());
         }
         Loop keys = Loop.overKeys(map);
-        String selected = Wildcards.matches(keys.element(), name);
+        String selected = Wildcards.matchesExpr(keys.element(), name);
         Match each =
                 matchField(map.assumePresent().field(keys.element()).assumePresent(), Cel.TRUE, anchor, pattern, "");
         Match none = matchField(Term.MISSING, Cel.FALSE, anchor, pattern, "");
         if (anchor.type() == Anchor.Type.CONDITIONAL || anchor.type() == Anchor.Type.GLOBAL) {
             return Match.skippedUnless(Cel.any(
-                    keys.exists(Cel.all(selected, each.passed)), Cel.all(none.passed, Cel.not(keys.exists(selected)))));
+                    keys.exists(Cel.all(selected, each.passedExpr)),
+                    Cel.all(none.passedExpr, Cel.not(keys.exists(selected)))));
         }
-        return Match.of(
-                Cel.all(Cel.any(none.passed, keys.exists(selected)), keys.all(Cel.implies(selected, each.passed))));
+        return Match.of(Cel.all(
+                Cel.any(none.passedExpr, keys.exists(selected)), keys.all(Cel.implies(selected, each.passedExpr))));
     }
 }

@@ -14,67 +14,71 @@ final class Operators {
 
     private Operators() {}
 
-    static String apply(Term key, String operator, Term value) {
+    static String translate(Term key, String operator, Term value) {
         String name = operator.toLowerCase(Locale.ROOT);
         BiFunction<Term, Term, String> test = switch (name) {
-            case "equal", "equals" -> Operators::equal;
-            case "notequal", "notequals" -> Operators::notEqual;
-            case "greaterthan" -> (left, right) -> compare(left, ">", right);
-            case "greaterthanorequals" -> (left, right) -> compare(left, ">=", right);
-            case "lessthan" -> (left, right) -> compare(left, "<", right);
-            case "lessthanorequals" -> (left, right) -> compare(left, "<=", right);
-            case "anyin" -> SetOperator.ANY_IN::test;
-            case "allin" -> SetOperator.ALL_IN::test;
-            case "anynotin" -> SetOperator.ANY_NOT_IN::test;
-            case "allnotin" -> SetOperator.ALL_NOT_IN::test;
-            case "in" -> SetOperator.ALL_IN::testDeprecated;
-            case "notin" -> SetOperator.ANY_NOT_IN::testDeprecated;
+            case "equal", "equals" -> Operators::equalExpr;
+            case "notequal", "notequals" -> Operators::notEqualExpr;
+            case "greaterthan" -> (left, right) -> compareExpr(left, ">", right);
+            case "greaterthanorequals" -> (left, right) -> compareExpr(left, ">=", right);
+            case "lessthan" -> (left, right) -> compareExpr(left, "<", right);
+            case "lessthanorequals" -> (left, right) -> compareExpr(left, "<=", right);
+            case "anyin" -> SetOperator.ANY_IN::translate;
+            case "allin" -> SetOperator.ALL_IN::translate;
+            case "anynotin" -> SetOperator.ANY_NOT_IN::translate;
+            case "allnotin" -> SetOperator.ALL_NOT_IN::translate;
+            case "in" -> SetOperator.ALL_IN::translateDeprecated;
+            case "notin" -> SetOperator.ANY_NOT_IN::translateDeprecated;
             default -> throw new NotConvertibleException("the operator '" + operator + "' is not supported");
         };
         String ifValueIsNull = String.valueOf(name.startsWith("notequal"));
-        return key.test(left -> value.test(right -> test.apply(left, right), ifValueIsNull), Cel.FALSE);
+        return key.testExpr(left -> value.testExpr(right -> test.apply(left, right), ifValueIsNull), Cel.FALSE);
     }
 
-    private static String equal(Term key, Term value) {
+    private static String equalExpr(Term key, Term value) {
         if (value.kind() == Kind.NAME
                 || value.kind() == Kind.BOOL
                 || value.kind().isContainer()) {
-            return JmesPath.equal(key, value);
+            return JmesPath.equalExpr(key, value);
         }
         return Cel.any(
-                key.kind().isString() || value.kind().isString() ? Cel.FALSE : JmesPath.equal(key, value),
+                key.kind().isString() || value.kind().isString() ? Cel.FALSE : JmesPath.equalExpr(key, value),
                 key.ifKind(
                         Kind.STRING,
                         left -> Cel.any(
-                                value.ifKind(Kind.STRING, right -> equalStrings(left, right)),
+                                value.ifKind(Kind.STRING, right -> equalStringsExpr(left, right)),
                                 value.ifKind(
                                         Kind.NUMBER,
                                         right -> Cel.all(
-                                                Amounts.isDuration(left),
-                                                Amounts.compareDurations(
-                                                        left, "==", Amounts.secondsToDuration(right)))))),
+                                                TypedComparisons.isDurationExpr(left),
+                                                TypedComparisons.compareDurationsExpr(
+                                                        left, "==", TypedComparisons.secondsToDuration(right)))))),
                 key.ifKind(
                         Kind.NUMBER,
                         left -> value.ifKind(
                                 Kind.STRING,
-                                right -> Cel.all(Amounts.isNumber(right), Amounts.compareNumbers(left, "==", right)))));
+                                right -> Cel.all(
+                                        TypedComparisons.isNumberExpr(right),
+                                        TypedComparisons.compareNumbersExpr(left, "==", right)))));
     }
 
-    private static String equalStrings(Term key, Term value) {
-        if (key.kind() == Kind.NAME || !Amounts.canMatch(value)) {
-            return Wildcards.matches(key, value);
+    private static String equalStringsExpr(Term key, Term value) {
+        if (key.kind() == Kind.NAME || !TypedComparisons.canMatch(value)) {
+            return Wildcards.matchesExpr(key, value);
         }
-        return Cel.choose(
-                areDurations(key, value),
-                Amounts.compareDurations(key, "==", value),
-                Cel.choose(
-                        Amounts.isQuantity(key),
-                        Cel.all(Amounts.isQuantity(value), Amounts.compareQuantities(key, "==", value)),
-                        Wildcards.matches(key, value)));
+        return Cel.booleanConditional(
+                areDurationsExpr(key, value),
+                TypedComparisons.compareDurationsExpr(key, "==", value),
+                Cel.booleanConditional(
+                        TypedComparisons.isQuantityExpr(key),
+                        Cel.all(
+                                TypedComparisons.isQuantityExpr(value),
+                                TypedComparisons.compareQuantitiesExpr(key, "==", value)),
+                        Wildcards.matchesExpr(key, value)));
     }
 
     /** A quantity is neither equal nor unequal to a non-empty string that is not one. */
-    private static String notEqual(Term key, Term value) {
+    private static String notEqualExpr(Term key, Term value) {
         String incomparable = key.kind() == Kind.NAME
                 ? Cel.FALSE
                 : key.ifKind(
@@ -82,64 +86,68 @@ final class Operators {
                         left -> value.ifKind(
                                 Kind.STRING,
                                 right -> Cel.all(
-                                        Amounts.isQuantity(left),
-                                        Cel.not(Amounts.isQuantity(right)),
-                                        right.truthy(),
-                                        Cel.not(areDurations(left, right)))));
-        return Cel.not(Cel.any(equal(key, value), incomparable));
+                                        TypedComparisons.isQuantityExpr(left),
+                                        Cel.not(TypedComparisons.isQuantityExpr(right)),
+                                        right.truthyExpr(),
+                                        Cel.not(areDurationsExpr(left, right)))));
+        return Cel.not(Cel.any(equalExpr(key, value), incomparable));
     }
 
-    private static String areDurations(Term key, Term value) {
-        return Cel.all(Amounts.isQuantity(key), Amounts.isQuantity(value)).equals(Cel.TRUE)
+    private static String areDurationsExpr(Term key, Term value) {
+        return Cel.all(TypedComparisons.isQuantityExpr(key), TypedComparisons.isQuantityExpr(value))
+                        .equals(Cel.TRUE)
                 ? Cel.FALSE
-                : Cel.all(Amounts.isDuration(key), Amounts.isDuration(value));
+                : Cel.all(TypedComparisons.isDurationExpr(key), TypedComparisons.isDurationExpr(value));
     }
 
-    private static String compare(Term key, String operator, Term value) {
+    private static String compareExpr(Term key, String operator, Term value) {
         return Cel.any(
                 key.ifKind(
                         Kind.NUMBER,
                         left -> Cel.any(
-                                value.ifKind(Kind.NUMBER, right -> Amounts.compareNumbers(left, operator, right)),
+                                value.ifKind(
+                                        Kind.NUMBER,
+                                        right -> TypedComparisons.compareNumbersExpr(left, operator, right)),
                                 value.ifKind(
                                         Kind.STRING,
-                                        right -> Cel.choose(
-                                                Amounts.isDuration(right),
-                                                Amounts.compareDurations(
-                                                        Amounts.secondsToDuration(left), operator, right),
+                                        right -> Cel.booleanConditional(
+                                                TypedComparisons.isDurationExpr(right),
+                                                TypedComparisons.compareDurationsExpr(
+                                                        TypedComparisons.secondsToDuration(left), operator, right),
                                                 Cel.all(
-                                                        Amounts.isNumber(right),
-                                                        Amounts.compareNumbers(left, operator, right)))))),
+                                                        TypedComparisons.isNumberExpr(right),
+                                                        TypedComparisons.compareNumbersExpr(left, operator, right)))))),
                 key.ifKind(
                         Kind.STRING,
                         left -> Cel.any(
                                 value.ifKind(
                                         Kind.NUMBER,
-                                        right -> Cel.choose(
-                                                Amounts.isDuration(left),
-                                                Amounts.compareDurations(
-                                                        left, operator, Amounts.secondsToDuration(right)),
+                                        right -> Cel.booleanConditional(
+                                                TypedComparisons.isDurationExpr(left),
+                                                TypedComparisons.compareDurationsExpr(
+                                                        left, operator, TypedComparisons.secondsToDuration(right)),
                                                 Cel.all(
-                                                        Amounts.isNumber(left),
-                                                        Amounts.compareNumbers(left, operator, right)))),
-                                value.ifKind(Kind.STRING, right -> compareStrings(left, operator, right)))));
+                                                        TypedComparisons.isNumberExpr(left),
+                                                        TypedComparisons.compareNumbersExpr(left, operator, right)))),
+                                value.ifKind(Kind.STRING, right -> compareStringsExpr(left, operator, right)))));
     }
 
-    private static String compareStrings(Term key, String operator, Term value) {
+    private static String compareStringsExpr(Term key, String operator, Term value) {
         return Cel.any(
-                Cel.all(areDurations(key, value), Amounts.compareDurations(key, operator, value)),
+                Cel.all(areDurationsExpr(key, value), TypedComparisons.compareDurationsExpr(key, operator, value)),
                 Cel.all(
-                        Amounts.isQuantity(key),
-                        Amounts.isQuantity(value),
-                        Amounts.compareQuantities(key, operator, value)),
+                        TypedComparisons.isQuantityExpr(key),
+                        TypedComparisons.isQuantityExpr(value),
+                        TypedComparisons.compareQuantitiesExpr(key, operator, value)),
                 Cel.all(
-                        Amounts.isNumber(key),
-                        Amounts.isDuration(value),
-                        Cel.not(Amounts.isQuantity(value)),
-                        Amounts.compareDurations(Amounts.secondsToDuration(key), operator, value)),
+                        TypedComparisons.isNumberExpr(key),
+                        TypedComparisons.isDurationExpr(value),
+                        Cel.not(TypedComparisons.isQuantityExpr(value)),
+                        TypedComparisons.compareDurationsExpr(
+                                TypedComparisons.secondsToDuration(key), operator, value)),
                 Cel.all(
-                        Amounts.isVersion(key),
-                        Amounts.isVersion(value),
-                        Amounts.compareVersions(key, operator, value)));
+                        TypedComparisons.isVersionExpr(key),
+                        TypedComparisons.isVersionExpr(value),
+                        TypedComparisons.compareVersionsExpr(key, operator, value)));
     }
 }

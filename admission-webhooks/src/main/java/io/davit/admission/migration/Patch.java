@@ -50,7 +50,8 @@ record Patch(String condition, String operations, Effect effect, String region) 
     }
 
     private static String append(String first, String second) {
-        return Stream.of(first, second).allMatch(each -> CelSyntax.outline(each).matches("\\[\\$+]"))
+        return Stream.of(first, second)
+                        .allMatch(each -> CelSyntax.maskNestedContent(each).matches("\\[\\$+]"))
                 ? first.substring(0, first.length() - 1) + ", " + second.substring(1)
                 : Cel.concat(List.of(first, second));
     }

@@ -56,11 +56,11 @@ final class PodSecurityRule {
         Fields.list(rule, "exclude").stream()
                 .collect(Collectors.groupingBy(each -> each.path("controlName").asString("")))
                 .forEach((name, exclusions) ->
-                        exclude(name, exclusions, draft.spec().withArrayProperty("validations")));
+                        applyExclusions(name, exclusions, draft.spec().withArrayProperty("validations")));
     }
 
     /** An exclusion with images is for the fields of containers, and one without them for the fields of the pod. */
-    private static void exclude(String name, List<JsonNode> exclusions, ArrayNode validations) {
+    private static void applyExclusions(String name, List<JsonNode> exclusions, ArrayNode validations) {
         exclusions.forEach(each -> Fields.allowOnly(each, "podSecurity.exclude", "controlName", "images"));
         List<String> images = exclusions.stream()
                 .flatMap(each -> Fields.strings(each, "images").stream())
@@ -79,7 +79,7 @@ final class PodSecurityRule {
             return;
         }
         String others =
-                CONTAINERS + ".filter(container, " + Cel.not(Wildcards.matchesAny("container.image", images)) + ")";
+                CONTAINERS + ".filter(container, " + Cel.not(Wildcards.matchesAnyExpr("container.image", images)) + ")";
         for (JsonNode each : validations) {
             if (belongs.test(each) && each instanceof ObjectNode validation) {
                 Stream.of("expression", "messageExpression")

@@ -26,7 +26,7 @@ final class PolicyDraft {
     private final List<ObjectNode> bindings = new ArrayList<>();
     private final List<String> notes = new ArrayList<>();
 
-    /** @param kind {@link PolicyObjects#VALIDATING} or {@link PolicyObjects#MUTATING} */
+    /** @param kind {@link PolicyObjects#VALIDATING_KIND} or {@link PolicyObjects#MUTATING_KIND} */
     PolicyDraft(String kind, String name, Manifest source) {
         this.kind = kind;
         policy.put("kind", kind);
@@ -40,7 +40,7 @@ final class PolicyDraft {
     }
 
     boolean mutates() {
-        return kind.equals(PolicyObjects.MUTATING);
+        return kind.equals(PolicyObjects.MUTATING_KIND);
     }
 
     DraftVariables variables() {
@@ -69,12 +69,12 @@ final class PolicyDraft {
     }
 
     void addResourceRule(Target target, List<String> operations) {
-        ObjectNode rule = target.rule(operations);
+        ObjectNode rule = target.toResourceRule(operations);
         ArrayNode rules = constraints().withArrayProperty("resourceRules");
         if (rules.valueStream().noneMatch(rule::equals)) {
             rules.add(rule);
         }
-        if (target.resource().equals(KindResolver.ALL) && !Wildcards.occurIn(target.kind())) {
+        if (target.resource().equals(KindResolver.WILDCARD) && !Wildcards.occurIn(target.kind())) {
             addNote("matches the kind " + target.kind() + " by name among all resources of the group " + target.group()
                     + "; add its CRD to the files for a narrower rule");
         }
@@ -132,7 +132,7 @@ final class PolicyDraft {
             boolean cannotFail = condition.path("name").asString("").matches("(kyverno|gatekeeper)-.*");
             if (!guarded || (cannotFail && canBeMatchCondition(condition))) {
                 spec().withArrayProperty("matchConditions")
-                        .add(condition.put("expression", CelLayout.of(variables.inline(expression, spec()))));
+                        .add(condition.put("expression", CelLayout.format(variables.inline(expression, spec()))));
             } else {
                 guards.add(expression);
             }
@@ -144,9 +144,10 @@ final class PolicyDraft {
         }
         variables.writeTo(this);
         if (format == PolicyImport.Format.RESOURCES) {
-            return bindings.stream().map(this::resource).toList();
+            return bindings.stream().map(this::toPolicyResource).toList();
         }
-        if (Meta.of(policy).annotations().containsKey(PolicyObjects.LOOKUPS) || spec().has(VerifyImagesRule.FIELD)) {
+        if (Meta.of(policy).annotations().containsKey(PolicyObjects.LOOKUPS_ANNOTATION)
+                || spec().has(VerifyImagesRule.FIELD)) {
             throw new NotConvertibleException(
                     "it reads other objects or a registry, which only the webhook service can do; omit --native");
         }
@@ -163,8 +164,8 @@ final class PolicyDraft {
                 && !CelSyntax.usesIdentifier(expression, "namespaceObject");
     }
 
-    private ObjectNode resource(ObjectNode binding) {
-        GroupVersionKind type = mutates() ? PolicyResources.MUTATING : PolicyResources.VALIDATING;
+    private ObjectNode toPolicyResource(ObjectNode binding) {
+        GroupVersionKind type = mutates() ? PolicyResources.MUTATING_KIND : PolicyResources.VALIDATING_KIND;
         ObjectNode resource =
                 policy.deepCopy().put("apiVersion", type.apiVersion()).put("kind", type.kind());
         Meta.of(resource).name(Meta.of(binding).name());
@@ -180,7 +181,7 @@ final class PolicyDraft {
         spec().withArrayProperty("variables")
                 .addObject()
                 .put("name", "isInScope")
-                .put("expression", CelLayout.of(guard));
+                .put("expression", CelLayout.format(guard));
     }
 
     private void guardMutations(String guard) {

@@ -63,7 +63,7 @@ public final class PolicyImport {
         this.kinds = new KindResolver(manifests);
     }
 
-    public static List<Outcome> of(List<Manifest> manifests, Format format) {
+    public static List<Outcome> convertAll(List<Manifest> manifests, Format format) {
         PolicyImport conversion = new PolicyImport(manifests, format);
         manifests.forEach(conversion::add);
         return conversion.outcomes;
@@ -84,7 +84,10 @@ public final class PolicyImport {
         } else if (group.equals("policies.kyverno.io") && kind.matches("(Namespaced)?(Validating|Mutating)Policy")) {
             convert(manifest, source(manifest), () -> KyvernoPolicies.convertCelPolicy(manifest, kinds));
         } else if (group.equals(CONSTRAINTS_GROUP)) {
-            convert(manifest, source(manifest), () -> GatekeeperConstraints.of(manifest, template(kind), kinds));
+            convert(
+                    manifest,
+                    source(manifest),
+                    () -> GatekeeperConstraints.convert(manifest, findConstraintTemplate(kind), kinds));
         } else if (group.equals(TEMPLATES_GROUP)) {
             if (manifests.stream()
                     .noneMatch(each -> each.kind().group().equals(CONSTRAINTS_GROUP)
@@ -112,7 +115,7 @@ public final class PolicyImport {
                         .equals(kind);
     }
 
-    private Manifest template(String kind) {
+    private Manifest findConstraintTemplate(String kind) {
         List<Manifest> templates =
                 manifests.stream().filter(each -> defines(each, kind)).toList();
         if (templates.isEmpty()) {

@@ -33,21 +33,24 @@ final class ScalarPattern {
     }
 
     /** Tests a value, or each element of a list. {@link Term#NULL} stands for a missing value. */
-    static String test(Term value, JsonNode pattern, Template template) {
+    static String translate(Term value, JsonNode pattern, Template template) {
         Function<Term, String> test;
         if (pattern.isString()) {
-            String masked = template.mask(pattern.asString());
-            Term whole = template.term(masked);
+            String masked = template.maskVariables(pattern.asString());
+            Term whole = template.translateMasked(masked);
             if (whole.constantText() instanceof String text) {
-                test = each -> test(each, text, Term::constant);
+                test = each -> translate(each, text, Term::constant);
             } else {
                 template.variablesIn(masked).forEach(each -> requireLiteral(each, pattern));
                 test = each -> whole.kind().isString()
-                        ? test(each, masked, part -> template.term(part).text())
-                        : testTyped(each, whole);
+                        ? translate(
+                                each,
+                                masked,
+                                part -> template.translateMasked(part).asText())
+                        : translateTyped(each, whole);
             }
         } else {
-            test = each -> testTyped(each, Term.constant(pattern));
+            test = each -> translateTyped(each, Term.constant(pattern));
         }
         if (value.kind() == Kind.NULL) {
             return test.apply(value);
@@ -60,7 +63,7 @@ final class ScalarPattern {
         }
         return Loop.allOf(
                 Loop.asList(value),
-                element -> element.test(each -> onlyScalars(each, test.apply(each)), test.apply(Term.NULL)));
+                element -> element.testExpr(each -> onlyScalarsExpr(each, test.apply(each)), test.apply(Term.NULL)));
     }
 
     /** Kyverno formats integers and floating-point numbers differently before it applies wildcards or parses a duration. */
@@ -73,7 +76,7 @@ final class ScalarPattern {
     }
 
     /** A map or a list fails every test, also a negated one. */
-    private static String onlyScalars(Term value, String test) {
+    private static String onlyScalarsExpr(Term value, String test) {
         return Cel.all(
                 Cel.not(value.ifKind(Kind.MAP, _ -> Cel.TRUE)), Cel.not(value.ifKind(Kind.LIST, _ -> Cel.TRUE)), test);
     }
@@ -81,28 +84,30 @@ final class ScalarPattern {
     private static void requireLiteral(Term variable, JsonNode pattern) {
         if (Wildcards.canOccurIn(variable)
                 || variable.kind().isContainer()
-                || !variable.present().equals(Cel.TRUE)
+                || !variable.presentExpr().equals(Cel.TRUE)
                 || (variable.constantText() instanceof String text && text.matches(".*[|&!<>].*"))) {
             throw new NotConvertibleException(
                     "a variable in the pattern " + pattern + " can contain operators; use a deny condition");
         }
     }
 
-    private static String testTyped(Term value, Term pattern) {
+    private static String translateTyped(Term value, Term pattern) {
         if (pattern.kind() == Kind.NULL) {
             return value.kind() == Kind.NULL
                     ? Cel.TRUE
                     : Cel.any(Stream.of("0", "\"\"", Cel.FALSE)
-                            .map(zero -> JmesPath.equal(value, Term.constant(Json.parse(zero))))
+                            .map(zero -> JmesPath.equalExpr(value, Term.constant(Json.parse(zero))))
                             .toList());
         }
         return Cel.any(
-                JmesPath.equal(value, pattern),
+                JmesPath.equalExpr(value, pattern),
                 pattern.ifKind(
                         Kind.NUMBER,
                         number -> value.ifKind(
                                 Kind.STRING,
-                                text -> Cel.all(Amounts.isNumber(text), Amounts.compareNumbers(text, "==", number)))));
+                                text -> Cel.all(
+                                        TypedComparisons.isNumberExpr(text),
+                                        TypedComparisons.compareNumbersExpr(text, "==", number)))));
     }
 
     /**
@@ -110,7 +115,7 @@ final class ScalarPattern {
      *
      * @param operands translates the parts between the operators
      */
-    static String test(Term value, String pattern, Function<String, Term> operands) {
+    static String translate(Term value, String pattern, Function<String, Term> operands) {
         if (value.kind().isContainer()) {
             return Cel.FALSE;
         }
@@ -121,31 +126,31 @@ final class ScalarPattern {
                 && alternatives.stream()
                         .allMatch(each -> each.matches("[A-Za-z][^&]*")
                                 && operands.apply(each).value() != null)) {
-            return Wildcards.matchesAny(value.text(), alternatives);
+            return Wildcards.matchesAnyExpr(value.asText(), alternatives);
         }
         // A value that equals the pattern always matches. That matters for text that only looks like an operation.
         String verbatim = value.kind() != Kind.NULL
                         && (pattern.matches("[^!<>*]*&[^!<>*]*")
                                 || (value.kind().isString() && isRange(pattern)))
-                ? JmesPath.equal(value, operands.apply(pattern))
+                ? JmesPath.equalExpr(value, operands.apply(pattern))
                 : Cel.FALSE;
         return Cel.any(
                 verbatim,
                 Cel.any(alternatives.stream()
                         .map(each -> Cel.all(Stream.of(each.split("&", -1))
-                                .map(part -> testOperator(value, part.strip(), operands))
+                                .map(part -> translateOperator(value, part.strip(), operands))
                                 .toList()))
                         .toList()));
     }
 
-    private static String testOperator(Term value, String pattern, Function<String, Term> operands) {
+    private static String translateOperator(Term value, String pattern, Function<String, Term> operands) {
         Matcher range = RANGE.matcher(pattern);
         if (range.matches()) {
             Term low = Term.constant(range.group(1));
             Term high = Term.constant(range.group(3));
             return range.group(2).isEmpty()
-                    ? Cel.all(compare(value, ">=", low), compare(value, "<=", high))
-                    : Cel.any(compare(value, "<", low), compare(value, ">", high));
+                    ? Cel.all(compareExpr(value, ">=", low), compareExpr(value, "<=", high))
+                    : Cel.any(compareExpr(value, "<", low), compareExpr(value, ">", high));
         }
         if (pattern.matches("(__variable\\d+__|\\d+)-(__variable\\d+__|\\d+)|[\\w.+-]+!-[\\w.+-]+")
                 && operands.apply(pattern).kind() != Kind.NAME) {
@@ -153,60 +158,62 @@ final class ScalarPattern {
         }
         Matcher operator = OPERATOR.matcher(pattern);
         return operator.matches()
-                ? compare(
+                ? compareExpr(
                         value,
                         operator.group(1).replace("!", "!="),
                         operands.apply(operator.group(2).strip()))
-                : equal(value, operands.apply(pattern));
+                : equalExpr(value, operands.apply(pattern));
     }
 
     /** A name or a label value such as {@code 1-5} would be a range to Kyverno. */
-    private static String equal(Term value, Term operand) {
+    private static String equalExpr(Term value, Term operand) {
         if (operand.value() != null || operand.kind() != Kind.LITERAL) {
-            return compare(value, "==", operand);
+            return compareExpr(value, "==", operand);
         }
         return Cel.any(
-                compare(value.kind() == Kind.NULL ? Term.constant("0") : value, "==", operand),
+                compareExpr(value.kind() == Kind.NULL ? Term.constant("0") : value, "==", operand),
                 Cel.unsupportedIf(
-                        Cel.call(operand.cel(), "matches", Cel.string(ANY_RANGE)),
+                        Cel.call(operand.cel(), "matches", Cel.stringLiteral(ANY_RANGE)),
                         "a variable holds a range",
                         Cel.FALSE));
     }
 
     /** Kyverno tries durations, then quantities, then text. As an amount, a missing value is zero. */
-    private static String compare(Term value, String operator, Term operand) {
+    private static String compareExpr(Term value, String operator, Term operand) {
         String asText = switch (value.kind() == Kind.NULL ? "" : operator) {
-            case "==" -> matches(value, operand);
-            case "!=" -> Cel.not(matches(value, operand));
+            case "==" -> matchesExpr(value, operand);
+            case "!=" -> Cel.not(matchesExpr(value, operand));
             default -> Cel.FALSE;
         };
         if (value.kind() == Kind.BOOL || operand.kind() == Kind.NAME || operand.kind() == Kind.STRING) {
             return asText;
         }
-        if (value.kind() == Kind.NUMBER && Amounts.isNumber(operand).equals(Cel.TRUE)) {
-            return Amounts.compareNumbers(value, operator, operand);
+        if (value.kind() == Kind.NUMBER
+                && TypedComparisons.isNumberExpr(operand).equals(Cel.TRUE)) {
+            return TypedComparisons.compareNumbersExpr(value, operator, operand);
         }
-        Term text = value.kind() == Kind.NULL ? Term.constant("0") : value.text();
-        String quantities = Cel.all(Amounts.isQuantity(text), Amounts.isQuantity(operand));
+        Term text = value.kind() == Kind.NULL ? Term.constant("0") : value.asText();
+        String quantities = Cel.all(TypedComparisons.isQuantityExpr(text), TypedComparisons.isQuantityExpr(operand));
         String durations = value.kind() == Kind.INT_OR_STRING || operand.kind() == Kind.QUANTITY
                 ? Cel.FALSE
-                : Cel.all(isDuration(text), isDuration(operand));
-        return Cel.choose(
+                : Cel.all(isDurationExpr(text), isDurationExpr(operand));
+        return Cel.booleanConditional(
                 quantities,
-                Amounts.compareQuantities(text, operator, operand),
-                Cel.choose(durations, Amounts.compareDurations(text, operator, operand), asText));
+                TypedComparisons.compareQuantitiesExpr(text, operator, operand),
+                Cel.booleanConditional(
+                        durations, TypedComparisons.compareDurationsExpr(text, operator, operand), asText));
     }
 
-    private static String isDuration(Term text) {
-        return Cel.any(Wildcards.matchesAny(text, List.of("0")), Amounts.isDuration(text));
+    private static String isDurationExpr(Term text) {
+        return Cel.any(Wildcards.matchesAnyExpr(text, List.of("0")), TypedComparisons.isDurationExpr(text));
     }
 
-    private static String matches(Term value, Term pattern) {
+    private static String matchesExpr(Term value, Term pattern) {
         return value.kind() == Kind.BOOL
-                ? Cel.choose(
-                        value.isTrue(),
-                        Wildcards.matches(Term.constant(Cel.TRUE), pattern),
-                        Wildcards.matches(Term.constant(Cel.FALSE), pattern))
-                : Wildcards.matches(value.text(), pattern);
+                ? Cel.booleanConditional(
+                        value.isTrueExpr(),
+                        Wildcards.matchesExpr(Term.constant(Cel.TRUE), pattern),
+                        Wildcards.matchesExpr(Term.constant(Cel.FALSE), pattern))
+                : Wildcards.matchesExpr(value.asText(), pattern);
     }
 }

@@ -128,7 +128,7 @@ final class SchemaShapes {
         Presence presence = shape.presence();
         if (field.isAlwaysWritten() && field.required() && presence == Presence.OPTIONAL) {
             presence = Presence.REQUIRED;
-        } else if (field.isAlwaysWritten() && (field.pointer() || kind == Kind.LIST)) {
+        } else if (field.isAlwaysWritten() && (field.isPointer() || kind == Kind.LIST)) {
             presence = Presence.NULLABLE;
         }
         if (kind.isString()

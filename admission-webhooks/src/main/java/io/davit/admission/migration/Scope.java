@@ -81,7 +81,7 @@ record Scope(
                         draft.variables()
                                 .declare(
                                         name,
-                                        KyvernoLibraries.serviceAccount(
+                                        KyvernoLibraries.serviceAccountPartExpr(
                                                 "request.userInfo.username", name.endsWith("Name"))),
                         Kind.LITERAL);
             case "request.roles", "request.clusterRoles" ->
@@ -98,14 +98,14 @@ record Scope(
     /** Between double braces, and only there, {@code request.object} is the old object of a deletion. */
     Scope inVariable() {
         return operations.contains(DELETE)
-                ? with(
+                ? withBinding(
                         OBJECT,
                         object().asVariable(
                                         draft.variables().declare("resource", "object != null ? object : oldObject")))
                 : this;
     }
 
-    Scope with(String name, Term value) {
+    Scope withBinding(String name, Term value) {
         Map<String, Term> all = new HashMap<>(bindings);
         all.put(name, value);
         return new Scope(draft, kinds, targets, operations, all, depth);
@@ -113,9 +113,9 @@ record Scope(
 
     Scope enterLoop(Loop loop) {
         return new Scope(draft, kinds, targets, operations, bindings, depth + 1)
-                .with("element", loop.element().assumePresent())
-                .with("element" + depth, loop.element().assumePresent())
-                .with("elementIndex", loop.index())
-                .with("elementIndex" + depth, loop.index());
+                .withBinding("element", loop.element().assumePresent())
+                .withBinding("element" + depth, loop.element().assumePresent())
+                .withBinding("elementIndex", loop.index())
+                .withBinding("elementIndex" + depth, loop.index());
     }
 }

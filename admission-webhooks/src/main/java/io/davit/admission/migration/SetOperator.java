@@ -23,16 +23,16 @@ enum SetOperator {
     private static final String JSON_SCALAR = "^\\s*(true|false|-?(0|[1-9]\\d*)(\\.\\d+)?([eE][-+]?\\d+)?)\\s*$";
     private static final String OTHER_JSON = "^\\s*([\"{\\[]|null\\s*$)";
 
-    private final boolean everyKey;
+    private final boolean requiresAllKeys;
     private final boolean negated;
 
     /** Each operator tests that one key or every key is a member, or is the negation of that. */
-    SetOperator(boolean everyKey, boolean negated) {
-        this.everyKey = everyKey;
+    SetOperator(boolean requiresAllKeys, boolean negated) {
+        this.requiresAllKeys = requiresAllKeys;
         this.negated = negated;
     }
 
-    String test(Term key, Term value) {
+    String translate(Term key, Term value) {
         if (key.kind() == Kind.MAP) {
             return Cel.FALSE;
         }
@@ -44,53 +44,55 @@ enum SetOperator {
             throw new NotConvertibleException("the value of a set operator must be a list or a string");
         }
         return Cel.any(
-                value.ifKind(Kind.LIST, list -> testKeys(key, each -> inList(each, list))),
-                value.ifKind(Kind.STRING, text -> inString(key, text)));
+                value.ifKind(Kind.LIST, list -> translateKeys(key, each -> inListExpr(each, list))),
+                value.ifKind(Kind.STRING, text -> inStringExpr(key, text)));
     }
 
     /** {@code In} and {@code NotIn} ignore wildcards if the key is a list. */
-    String testDeprecated(Term key, Term value) {
+    String translateDeprecated(Term key, Term value) {
         if (value.kind() != Kind.LIST) {
             throw new NotConvertibleException(
                     "In and NotIn are supported only with a list as their value; use AllIn or AnyNotIn");
         }
-        return Cel.choose(
+        return Cel.booleanConditional(
                 key.ifKind(Kind.LIST, _ -> Cel.TRUE),
-                testKeys(key, each -> JmesFunction.isElement(each.text().cel(), value)),
-                test(key, value));
+                translateKeys(
+                        key, each -> JmesFunction.isElementExpr(each.asText().cel(), value)),
+                translate(key, value));
     }
 
-    private String testKeys(Term key, Function<Term, String> isMember) {
+    private String translateKeys(Term key, Function<Term, String> isMember) {
         Term keys = Loop.asList(key);
-        String result = everyKey ? Loop.allOf(keys, isMember) : Loop.anyOf(keys, isMember);
+        String result = requiresAllKeys ? Loop.allOf(keys, isMember) : Loop.anyOf(keys, isMember);
         return negated ? Cel.not(result) : result;
     }
 
-    private static String inList(Term element, Term list) {
+    private static String inListExpr(Term element, Term list) {
         if (list.cel().equals(Cel.EMPTY_LIST)) {
             return Cel.FALSE;
         }
         Kind kind = list.shape().element().kind();
         if (kind == element.kind() && (kind == Kind.NUMBER || kind == Kind.BOOL)) {
-            return element.test(each -> JmesFunction.isElement(each.cel(), list), Cel.FALSE);
+            return element.testExpr(each -> JmesFunction.isElementExpr(each.cel(), list), Cel.FALSE);
         }
-        Term key = element.text();
+        Term key = element.asText();
         // Kyverno does not flatten nested lists, so their elements never match.
         Optional<List<Term>> members = list.members()
                 .map(all -> all.stream()
                         .filter(each -> !each.kind().isContainer())
-                        .map(Term::text)
+                        .map(Term::asText)
                         .toList());
         Term values = members.map(Term::list).orElse(list);
         boolean patterns = Wildcards.canOccurIn(new Loop(values).element());
-        String asPattern =
-                Wildcards.canOccurIn(key) ? Loop.anyOf(values, each -> Wildcards.matches(each.text(), key)) : Cel.FALSE;
+        String asPattern = Wildcards.canOccurIn(key)
+                ? Loop.anyOf(values, each -> Wildcards.matchesExpr(each.asText(), key))
+                : Cel.FALSE;
         if (!patterns && Wildcards.canOccurIn(key)) {
             return asPattern;
         }
         if (members.isPresent() && members.orElseThrow().stream().allMatch(each -> each.constantText() != null)) {
             return Cel.any(
-                    Wildcards.matchesAny(
+                    Wildcards.matchesAnyExpr(
                             key,
                             members.orElseThrow().stream()
                                     .map(Term::constantText)
@@ -99,74 +101,76 @@ enum SetOperator {
                     asPattern);
         }
         return !patterns && kind.isString()
-                ? JmesFunction.isElement(key.cel(), values)
-                : Cel.any(Loop.anyOf(values, each -> Wildcards.matches(key, each.text())), asPattern);
+                ? JmesFunction.isElementExpr(key.cel(), values)
+                : Cel.any(Loop.anyOf(values, each -> Wildcards.matchesExpr(key, each.asText())), asPattern);
     }
 
     /** A string is a range, a JSON array or a single element. */
-    private String inString(Term key, Term value) {
+    private String inStringExpr(Term key, Term value) {
         String text = value.constantText();
         if (text == null) {
-            return value.kind() == Kind.NAME ? inSingleValue(key, value) : inVariable(key, value);
+            return value.kind() == Kind.NAME ? inSingleValueExpr(key, value) : inVariableExpr(key, value);
         }
         if (ScalarPattern.isRange(text)) {
             return key.kind() == Kind.LIST && negated
-                    ? testKeys(
+                    ? translateKeys(
                             key,
-                            each -> Cel.not(ScalarPattern.test(each, text.replaceFirst("-", "!-"), Term::constant)))
-                    : testKeys(key, each -> ScalarPattern.test(each, text, Term::constant));
+                            each -> Cel.not(
+                                    ScalarPattern.translate(each, text.replaceFirst("-", "!-"), Term::constant)))
+                    : translateKeys(key, each -> ScalarPattern.translate(each, text, Term::constant));
         }
         JsonNode json;
         try {
             json = Json.parse(text);
         } catch (ApiException e) {
-            return inSingleValue(key, value);
+            return inSingleValueExpr(key, value);
         }
         if (json.isArray() && json.valueStream().allMatch(JsonNode::isString)) {
-            return inArray(key, Term.constant(json));
+            return inArrayExpr(key, Term.constant(json));
         }
         if (text.isBlank() || (!negated && key.kind().isString())) {
-            return inSingleValue(key, value);
+            return inSingleValueExpr(key, value);
         }
         throw new NotConvertibleException(
                 "the value '" + text + "' of a set operator is JSON, but not an array of strings");
     }
 
     /** CEL cannot parse JSON or ranges in general, so the forms that are not handled are errors. */
-    private String inVariable(Term key, Term value) {
+    private String inVariableExpr(Term key, Term value) {
         // JSON that is not an array makes every operator false, unless it equals the only key of a positive one.
         String inScalar = negated
                 ? Cel.FALSE
                 : Cel.all(
                         key.kind() == Kind.LIST ? Cel.call(key.cel(), "size") + " == 1" : Cel.TRUE,
-                        inSingleValue(key, value));
+                        inSingleValueExpr(key, value));
         String single = Cel.unsupportedIf(
-                matches(value, OTHER_JSON + "|" + ScalarPattern.ANY_RANGE),
+                matchesExpr(value, OTHER_JSON + "|" + ScalarPattern.ANY_RANGE),
                 "a variable holds a range, or JSON other than an array of strings without escapes",
-                Cel.choose(matches(value, JSON_SCALAR), inScalar, inSingleValue(key, value)));
+                Cel.booleanConditional(matchesExpr(value, JSON_SCALAR), inScalar, inSingleValueExpr(key, value)));
         Term parsed = Term.of(
                 Cel.call(value.cel(), "findAll", "'\"[^\"]*\"'") + ".map(quoted, quoted.replace('\"', ''))",
                 Shape.listOf(Shape.of(Kind.STRING)));
         return value.kind() == Kind.STRING
-                ? Cel.choose(matches(value, PLAIN_ARRAY), inArray(key, parsed), single)
+                ? Cel.booleanConditional(matchesExpr(value, PLAIN_ARRAY), inArrayExpr(key, parsed), single)
                 : single;
     }
 
-    private static String matches(Term text, String regex) {
-        return Cel.call(text.cel(), "matches", Cel.string(regex));
+    private static String matchesExpr(Term text, String regex) {
+        return Cel.call(text.cel(), "matches", Cel.stringLiteral(regex));
     }
 
-    private String inArray(Term key, Term array) {
-        return Cel.choose(
+    private String inArrayExpr(Term key, Term array) {
+        return Cel.booleanConditional(
                 key.ifKind(Kind.LIST, _ -> Cel.TRUE),
-                testKeys(key, each -> inList(each, array)),
-                testKeys(key, each -> JmesFunction.isElement(each.text().cel(), array)));
+                translateKeys(key, each -> inListExpr(each, array)),
+                translateKeys(
+                        key, each -> JmesFunction.isElementExpr(each.asText().cel(), array)));
     }
 
-    private String inSingleValue(Term key, Term value) {
-        return Cel.choose(
+    private String inSingleValueExpr(Term key, Term value) {
+        return Cel.booleanConditional(
                 key.ifKind(Kind.LIST, _ -> Cel.TRUE),
-                testKeys(key, each -> inList(each, Term.list(List.of(value)))),
-                testKeys(key, each -> Wildcards.matches(each.text(), value)));
+                translateKeys(key, each -> inListExpr(each, Term.list(List.of(value)))),
+                translateKeys(key, each -> Wildcards.matchesExpr(each.asText(), value)));
     }
 }

@@ -60,8 +60,8 @@ final class StrategicMerge {
     }
 
     private Result mergeField(Location map, String key, JsonNode patch) {
-        Anchor anchor = Anchor.of(template.mask(key));
-        Location target = map.field(name(anchor));
+        Anchor anchor = Anchor.of(template.maskVariables(key));
+        Location target = map.field(translateFieldName(anchor));
         if (anchor.type() != Anchor.Type.NONE && target.value().shape().presence() == Shape.Presence.NULLABLE) {
             target.value().shape().requireKnown("the anchor " + key);
             throw new NotConvertibleException(
@@ -73,14 +73,14 @@ final class StrategicMerge {
                         ? mergeMap(target, patch)
                         : patch.isArray() ? mergeList(target, patch) : mergeScalar(target, patch);
             case ADD_IF_ABSENT -> {
-                Term value = literal(patch);
+                Term value = translateLiteral(patch);
                 requireOwnPath(target, value.cel());
                 yield Result.of(target.add(value.cel())
-                        .onlyIf(Cel.all(Cel.not(target.value().present()), value.present())));
+                        .onlyIf(Cel.all(Cel.not(target.value().presentExpr()), value.presentExpr())));
             }
             case CONDITIONAL, GLOBAL -> {
-                if (key.equals(NAME_ANCHOR) && isElementName(patch) && !Wildcards.canOccurIn(literal(patch))) {
-                    yield new Result(JmesPath.equal(target.value(), literal(patch)), List.of());
+                if (key.equals(NAME_ANCHOR) && isElementName(patch) && !Wildcards.canOccurIn(translateLiteral(patch))) {
+                    yield new Result(JmesPath.equalExpr(target.value(), translateLiteral(patch)), List.of());
                 }
                 if (patch.isContainer() && hasValues(patch)) {
                     throw new NotConvertibleException(
@@ -90,18 +90,18 @@ final class StrategicMerge {
                 yield new Result(
                         new ObjectPattern(template)
                                 .match(target.value(), pattern)
-                                .passed(),
+                                .passedExpr(),
                         List.of());
             }
             default -> throw new NotConvertibleException("the anchor " + key + " is not valid in a patch");
         };
     }
 
-    private Term name(Anchor anchor) {
+    private Term translateFieldName(Anchor anchor) {
         if (anchor.field().startsWith("$")) {
             throw new NotConvertibleException("the directive " + anchor.field() + " is not supported here");
         }
-        return template.term(anchor.field()).text();
+        return template.translateMasked(anchor.field()).asText();
     }
 
     /** Returns whether anything is left of a patch after Kyverno has removed its conditions and empty objects. */
@@ -118,7 +118,7 @@ final class StrategicMerge {
     }
 
     /** Returns a value that is not merged with an existing one. */
-    private Term literal(JsonNode patch) {
+    private Term translateLiteral(JsonNode patch) {
         if (patch.isArray()
                 ? Anchor.occursIn(patch)
                 : Anchor.occursIn(patch, Anchor.Type.CONDITIONAL) || Anchor.occursIn(patch, Anchor.Type.GLOBAL)) {
@@ -130,15 +130,17 @@ final class StrategicMerge {
         if (patch.isObject()) {
             return Term.map(patch.propertyStream()
                     .filter(each -> hasValues(each.getValue()))
-                    .map(each -> Map.entry(name(Anchor.of(template.mask(each.getKey()))), literal(each.getValue())))
+                    .map(each -> Map.entry(
+                            translateFieldName(Anchor.of(template.maskVariables(each.getKey()))),
+                            translateLiteral(each.getValue())))
                     .toList());
         }
         return patch.isArray()
                 ? Term.list(patch.valueStream()
                         .filter(StrategicMerge::hasValues)
-                        .map(this::literal)
+                        .map(this::translateLiteral)
                         .toList())
-                : Template.of(patch, scope).orFailure();
+                : Template.translate(patch, scope).orFailure();
     }
 
     private Result mergeMap(Location target, JsonNode patch) {
@@ -148,16 +150,16 @@ final class StrategicMerge {
     }
 
     private Result mergeScalar(Location target, JsonNode patch) {
-        Term value = literal(patch);
+        Term value = translateLiteral(patch);
         Kind kind = value.kind() == Kind.ANY ? target.value().kind() : value.kind();
         if (kind.isContainer() || kind == Kind.ANY) {
             throw new NotConvertibleException(
                     "the variable " + patch + " can be an object or a list, which cannot be merged");
         }
-        requireOwnPath(target, value.present());
+        requireOwnPath(target, value.presentExpr());
         return Result.of(
-                target.add(value.cel()).onlyIf(value.present()),
-                target.removeIfPresent().onlyIf(Cel.not(value.present())));
+                target.add(value.cel()).onlyIf(value.presentExpr()),
+                target.removeIfPresent().onlyIf(Cel.not(value.presentExpr())));
     }
 
     /** Rejects a change that differs between iterations and would have to see the earlier ones. */
@@ -179,13 +181,13 @@ final class StrategicMerge {
         if (!custom
                 && (list.value().kind() != Kind.LIST
                         || scope.targets().stream()
-                                .anyMatch(each -> each.resource().equals(KindResolver.ALL)
+                                .anyMatch(each -> each.resource().equals(KindResolver.WILDCARD)
                                         || scope.kinds().isCustom(each)))) {
             throw new NotConvertibleException("the matched kinds do not all have the list " + list.path());
         }
         if (custom || !metadata.path("patchStrategy").toString().contains("merge")) {
-            Term value = literal(patch);
-            return Result.of(list.add(value.cel()).onlyIf(value.present()));
+            Term value = translateLiteral(patch);
+            return Result.of(list.add(value.cel()).onlyIf(value.presentExpr()));
         }
         String key = metadata.path("patchMergeKey").asString("");
         if (metadata.path("listMapKeys").size() > 1) {
@@ -200,7 +202,7 @@ final class StrategicMerge {
             }
             return updateElements(list, entry);
         }
-        Result result = key.isEmpty() ? mergeScalars(list, literal(patch)) : mergeEntries(list, patch, key);
+        Result result = key.isEmpty() ? mergeScalars(list, translateLiteral(patch)) : mergeEntries(list, patch, key);
         requireOwnPath(list, result.patches.getFirst().operations());
         return result;
     }
@@ -216,7 +218,7 @@ final class StrategicMerge {
                 loop.exists(mergeFields(list.element(loop.index(), loop.element()), patch.path(0)).condition);
         // Kyverno also accepts an empty list, which built-in kinds omit.
         String empty = list.value().shape().metadata().isEmpty()
-                ? list.value().test(each -> Cel.call(each.cel(), "size") + " == 0", Cel.FALSE)
+                ? list.value().testExpr(each -> Cel.call(each.cel(), "size") + " == 0", Cel.FALSE)
                 : Cel.FALSE;
         return new Result(Cel.any(satisfied, empty), List.of());
     }
@@ -226,7 +228,7 @@ final class StrategicMerge {
         return Result.of(list.add(Cel.concat(List.of(
                 values.cel(),
                 existing.filter(
-                        Cel.not(JmesFunction.isElement(existing.element().cel(), values)))))));
+                        Cel.not(JmesFunction.isElementExpr(existing.element().cel(), values)))))));
     }
 
     /** Puts the patch's elements first, as they are or with only their key, and then sets their other fields. */
@@ -241,20 +243,21 @@ final class StrategicMerge {
         for (JsonNode entry : patch) {
             if (entry.deepCopy() instanceof ObjectNode others
                     && !entry.path("$patch").asString("").equals("delete")) {
-                Term id = literal(others.remove(key));
+                Term id = translateLiteral(others.remove(key));
                 Term element = Term.of(
                                 existing.filter(Cel.compare(ownKey, "==", id.cel())),
                                 list.value().shape())
                         .element("0");
                 content = content.and(
                         mergeFields(list.element(Term.constant(String.valueOf(first.size())), element), others));
-                first.add(element.orElse("{" + Cel.string(key) + ": " + id.cel() + "}"));
+                first.add(element.orElse("{" + Cel.stringLiteral(key) + ": " + id.cel() + "}"));
             }
         }
-        Term keys = Term.list(
-                patch.valueStream().map(each -> literal(each.path(key))).toList());
+        Term keys = Term.list(patch.valueStream()
+                .map(each -> translateLiteral(each.path(key)))
+                .toList());
         return Result.of(list.add(Cel.concat(
-                        List.of(first.toString(), existing.filter(Cel.not(JmesFunction.isElement(ownKey, keys)))))))
+                        List.of(first.toString(), existing.filter(Cel.not(JmesFunction.isElementExpr(ownKey, keys)))))))
                 .and(content);
     }
 
@@ -265,7 +268,7 @@ final class StrategicMerge {
 
     private boolean isElementName(JsonNode name) {
         return iteration != null
-                && Template.of(name, scope)
+                && Template.translate(name, scope)
                         .cel()
                         .equals(iteration.loop().element().field(NAME).cel());
     }
@@ -320,10 +323,11 @@ final class StrategicMerge {
         }
         return Cel.any(patch.propertyStream()
                 .map(each -> {
-                    Anchor anchor = Anchor.of(template.mask(each.getKey()));
+                    Anchor anchor = Anchor.of(template.maskVariables(each.getKey()));
                     return switch (anchor.type()) {
-                        case NONE -> hasRemainingFields(value.field(name(anchor)), each.getValue());
-                        case ADD_IF_ABSENT -> Cel.not(value.field(name(anchor)).present());
+                        case NONE -> hasRemainingFields(value.field(translateFieldName(anchor)), each.getValue());
+                        case ADD_IF_ABSENT ->
+                            Cel.not(value.field(translateFieldName(anchor)).presentExpr());
                         default -> Cel.FALSE;
                     };
                 })
@@ -332,7 +336,7 @@ final class StrategicMerge {
 
     /** Kyverno resolves the inner anchors of an entry for the first element that it visits, and reuses that result. */
     private void requireOneDecision(ObjectNode entry) {
-        Term name = Template.of(entry.path(NAME_ANCHOR), scope);
+        Term name = Template.translate(entry.path(NAME_ANCHOR), scope);
         boolean single = name.kind() == Kind.NAME || name.kind() == Kind.LITERAL;
         boolean direct =
                 entry.propertyNames().stream().anyMatch(key -> Anchor.of(key).type() == Anchor.Type.ADD_IF_ABSENT);

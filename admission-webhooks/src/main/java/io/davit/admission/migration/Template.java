@@ -31,13 +31,13 @@ final class Template {
     }
 
     /** Translates a value with variables at any depth. */
-    static Term of(JsonNode value, Scope scope) {
+    static Term translate(JsonNode value, Scope scope) {
         Template template = new Template(scope);
-        return translateTree(value, text -> template.term(template.mask(text)));
+        return translateTree(value, text -> template.translateMasked(template.maskVariables(text)));
     }
 
-    static Term of(String text, Scope scope) {
-        return of(StringNode.valueOf(text), scope);
+    static Term translate(String text, Scope scope) {
+        return translate(StringNode.valueOf(text), scope);
     }
 
     /** Translates a value with a function for its strings. */
@@ -50,7 +50,7 @@ final class Template {
         if (value.isObject()) {
             Term map = Term.map(value.propertyStream()
                     .map(each ->
-                            Map.entry(strings.apply(each.getKey()).text(), translateTree(each.getValue(), strings)))
+                            Map.entry(strings.apply(each.getKey()).asText(), translateTree(each.getValue(), strings)))
                     .toList());
             Term constant = Term.constant(value);
             return map.cel().equals(constant.cel()) ? constant : map;
@@ -59,17 +59,17 @@ final class Template {
     }
 
     /** Returns the condition that all variables in the keys and values of a document can be substituted. */
-    static String canSubstitute(JsonNode document, Scope scope) {
+    static String canSubstituteExpr(JsonNode document, Scope scope) {
         Template template = new Template(scope);
-        translateTree(document, text -> Term.constant(template.mask(text)));
-        return template.valid();
+        translateTree(document, text -> Term.constant(template.maskVariables(text)));
+        return template.validityExpr();
     }
 
     /** Concatenates the texts of scalars. */
     static Term join(List<Term> terms) {
         List<Term> parts = new ArrayList<>();
         for (Term each : terms) {
-            Term part = each.text();
+            Term part = each.asText();
             if (part.constantText() != null
                     && !parts.isEmpty()
                     && parts.getLast().constantText() != null) {
@@ -91,7 +91,7 @@ final class Template {
     }
 
     /** Replaces each variable by a placeholder, which is an identifier. */
-    String mask(String text) {
+    String maskVariables(String text) {
         if (REFERENCE.matcher(text).find() || PLACEHOLDER.matcher(text).find()) {
             throw new NotConvertibleException(
                     "the reference in '" + PolicyDraft.oneLine(text) + "' is not supported; use a variable");
@@ -119,7 +119,7 @@ final class Template {
     }
 
     /** Translates a masked text. A variable that makes up the whole text keeps its type. */
-    Term term(String masked) {
+    Term translateMasked(String masked) {
         Matcher matcher = PLACEHOLDER.matcher(masked);
         if (matcher.matches()) {
             return variable(matcher);
@@ -140,7 +140,7 @@ final class Template {
     }
 
     /** Returns the condition that all variables so far can be substituted. */
-    String valid() {
-        return Cel.all(variables.stream().map(Term::valid).toList());
+    String validityExpr() {
+        return Cel.all(variables.stream().map(Term::validityExpr).toList());
     }
 }

@@ -35,9 +35,9 @@ final class Term {
 
     private final String cel;
     private final Shape shape;
-    private String present = Cel.TRUE;
-    private String found = Cel.TRUE;
-    private String valid = Cel.TRUE;
+    private String presentExpr = Cel.TRUE;
+    private String foundExpr = Cel.TRUE;
+    private String validityExpr = Cel.TRUE;
     private Form form = new Plain();
 
     /** Knowledge that makes the expressions derived from a term shorter. */
@@ -91,10 +91,12 @@ final class Term {
         } else if (value.isString()) {
             String text = value.asString();
             term = of(
-                    Cel.string(text),
+                    Cel.stringLiteral(text),
                     !PLAIN_TEXT.matcher(text).matches()
                             ? Kind.STRING
-                            : Amounts.isAmount(text) || ScalarPattern.isRange(text) ? Kind.LITERAL : Kind.NAME);
+                            : TypedComparisons.isAmount(text) || ScalarPattern.isRange(text)
+                                    ? Kind.LITERAL
+                                    : Kind.NAME);
         } else {
             term = of(Json.text(value), value.isBoolean() ? Kind.BOOL : Kind.NUMBER);
         }
@@ -103,7 +105,7 @@ final class Term {
 
     static Term list(List<Term> members) {
         Shape element = Shape.union(members.stream().map(Term::shape));
-        boolean complete = members.stream().allMatch(each -> each.present.equals(Cel.TRUE));
+        boolean complete = members.stream().allMatch(each -> each.presentExpr.equals(Cel.TRUE));
         return of(
                         homogeneous(members).toString(),
                         Shape.listOf(element.with(complete ? Presence.OPTIONAL : Presence.NULLABLE)))
@@ -114,7 +116,7 @@ final class Term {
     static Term map(List<Map.Entry<Term, Term>> entries) {
         List<Term> values = entries.stream().map(Map.Entry::getValue).toList();
         List<String> texts = homogeneous(values);
-        boolean complete = values.stream().allMatch(each -> each.present.equals(Cel.TRUE));
+        boolean complete = values.stream().allMatch(each -> each.presentExpr.equals(Cel.TRUE));
         Shape value =
                 Shape.union(values.stream().map(Term::shape)).with(complete ? Presence.OPTIONAL : Presence.NULLABLE);
         Shape shape = Shape.of(Kind.MAP, _ -> value)
@@ -141,7 +143,7 @@ final class Term {
     private static List<String> homogeneous(List<Term> terms) {
         boolean same = terms.size() == 1 || terms.stream().allMatch(each -> each.constantText() != null);
         return terms.stream()
-                .map(each -> same && each.present.equals(Cel.TRUE) ? each.cel : each.dynamic())
+                .map(each -> same && each.presentExpr.equals(Cel.TRUE) ? each.cel : each.dynExpr())
                 .toList();
     }
 
@@ -155,19 +157,19 @@ final class Term {
         if (condition.equals(Cel.TRUE) || condition.equals(Cel.FALSE)) {
             return condition.equals(Cel.TRUE) ? then : fallback;
         }
-        if (fallback.present.equals(Cel.FALSE)) {
+        if (fallback.presentExpr.equals(Cel.FALSE)) {
             return then.presentIf(condition);
         }
         boolean strings = then.kind().isString() && fallback.kind().isString();
         Term term = of(
                         Cel.conditional(condition, then.cel, strings ? fallback.cel : "dyn(" + fallback.cel + ")"),
                         then.shape.or(fallback.shape))
-                .presentIf(Cel.choose(condition, then.present, fallback.present))
-                .validIf(Cel.choose(condition, then.valid, fallback.valid));
+                .presentIf(Cel.booleanConditional(condition, then.presentExpr, fallback.presentExpr))
+                .validIf(Cel.booleanConditional(condition, then.validityExpr, fallback.validityExpr));
         return term.with(new Choice(condition, then, fallback));
     }
 
-    /** Returns the expression, which may be evaluated only where the value is {@link #present}. */
+    /** Returns the expression, which may be evaluated only where the value is {@link #presentExpr}. */
     String cel() {
         return cel;
     }
@@ -181,18 +183,18 @@ final class Term {
     }
 
     /** Returns the condition that the value is neither null nor missing. */
-    String present() {
-        return present;
+    String presentExpr() {
+        return presentExpr;
     }
 
     /** Returns the condition that no field on the path to the value is missing. */
-    String found() {
-        return found;
+    String foundExpr() {
+        return foundExpr;
     }
 
     /** Returns the condition that there is no error other than a missing field. */
-    String valid() {
-        return valid;
+    String validityExpr() {
+        return validityExpr;
     }
 
     @Nullable
@@ -212,9 +214,9 @@ final class Term {
 
     private Term copy(String otherCel, Shape otherShape, Form otherForm) {
         Term copy = new Term(otherCel, otherShape);
-        copy.present = present;
-        copy.found = found;
-        copy.valid = valid;
+        copy.presentExpr = presentExpr;
+        copy.foundExpr = foundExpr;
+        copy.validityExpr = validityExpr;
         copy.form = otherForm;
         return copy;
     }
@@ -234,40 +236,40 @@ final class Term {
             return this;
         }
         Term term = asVariable(variables.declare(name, cel));
-        if (!valid.equals(Cel.TRUE)) {
-            term.valid = variables.declare(name + "IsDefined", valid);
+        if (!validityExpr.equals(Cel.TRUE)) {
+            term.validityExpr = variables.declare(name + "IsDefined", validityExpr);
         }
         return term;
     }
 
     /** Returns a term whose expression fails where Kyverno reports an error. One without defaults already does. */
     Term orFailure() {
-        return valid.equals(Cel.TRUE) || !cel.contains("?")
+        return validityExpr.equals(Cel.TRUE) || !cel.contains("?")
                 ? this
-                : copy(Cel.failUnless(valid, cel), shape, new Plain());
+                : copy(Cel.failUnless(validityExpr, cel), shape, new Plain());
     }
 
     Term presentIf(String condition) {
         Term copy = with(condition.equals(Cel.TRUE) || form instanceof Tuple ? form : new Plain());
-        copy.present = Cel.all(condition, present);
+        copy.presentExpr = Cel.all(condition, presentExpr);
         return copy;
     }
 
     Term foundIf(String condition) {
         Term copy = presentIf(condition);
-        copy.found = Cel.all(condition, found);
-        copy.valid = Cel.implies(condition, valid);
+        copy.foundExpr = Cel.all(condition, foundExpr);
+        copy.validityExpr = Cel.implies(condition, validityExpr);
         return copy;
     }
 
     Term validIf(String condition) {
         Term copy = with(form);
-        copy.valid = Cel.all(condition, valid);
+        copy.validityExpr = Cel.all(condition, validityExpr);
         return copy;
     }
 
     Term dependingOn(List<Term> operands) {
-        return validIf(Cel.all(operands.stream().map(Term::valid).toList()));
+        return validIf(Cel.all(operands.stream().map(Term::validityExpr).toList()));
     }
 
     /** Returns the term for use where it is known to have a value. */
@@ -278,32 +280,32 @@ final class Term {
     /** Treats a missing field as null. */
     Term lenient() {
         Term copy = with(form);
-        copy.found = Cel.TRUE;
+        copy.foundExpr = Cel.TRUE;
         return copy;
     }
 
     /** Treats every error as null. */
     Term ignoringErrors() {
-        Term copy = lenient().presentIf(valid);
-        copy.valid = Cel.TRUE;
+        Term copy = lenient().presentIf(validityExpr);
+        copy.validityExpr = Cel.TRUE;
         return copy;
     }
 
     /** Returns the term for use where it is known to have no error. It may still be null. */
     Term assumeValid() {
-        Term copy = found.equals(present) ? assumePresent() : lenient();
-        copy.valid = Cel.TRUE;
+        Term copy = foundExpr.equals(presentExpr) ? assumePresent() : lenient();
+        copy.validityExpr = Cel.TRUE;
         return copy;
     }
 
     /** Treats a missing field as an error. */
     Term strict() {
-        return assumeValid().validIf(Cel.all(valid, found));
+        return assumeValid().validIf(Cel.all(validityExpr, foundExpr));
     }
 
     /** Treats null and a missing field as errors. */
     Term required() {
-        return assumePresent().validIf(Cel.all(valid, present));
+        return assumePresent().validIf(Cel.all(validityExpr, presentExpr));
     }
 
     /** Treats a value whose type is known only at run time as null, unless it is a map or a list, as given. */
@@ -314,8 +316,8 @@ final class Term {
     }
 
     /** Returns the condition that a map has a key, whose value may be null. */
-    String has(Term key) {
-        return copy(cel, Shape.of(kind(), _ -> Shape.of(Kind.ANY)), form).field(key).present;
+    String hasKeyExpr(Term key) {
+        return copy(cel, Shape.of(kind(), _ -> Shape.of(Kind.ANY)), form).field(key).presentExpr;
     }
 
     Term field(String name) {
@@ -328,10 +330,10 @@ final class Term {
             return object.has(name) ? constant(object.path(name)) : MISSING;
         }
         if (form instanceof Wrapper(String field, Term content) && field.equals(name)) {
-            return content.validIf(valid);
+            return content.validIf(validityExpr);
         }
         if (kind() != Kind.MAP && kind() != Kind.ANY) {
-            return NULL.foundIf(found).validIf(valid);
+            return NULL.foundIf(foundExpr).validIf(validityExpr);
         }
         if (name != null && IDENTIFIER.matcher(name).matches()) {
             return child("." + name, "has(" + Cel.operand(cel) + "." + name + ")", shape.field(name));
@@ -345,7 +347,7 @@ final class Term {
     /** Returns an element of a list, or null if the index is out of range. A negative index counts from the end. */
     Term element(String index) {
         if (kind() != Kind.LIST && kind() != Kind.ANY) {
-            return NULL.foundIf(found).validIf(valid);
+            return NULL.foundIf(foundExpr).validIf(validityExpr);
         }
         String size = Cel.call(cel, "size");
         Term element = index.startsWith("-")
@@ -356,7 +358,7 @@ final class Term {
                                 shape.element())
                         .with(new Plain())
                 : child("[" + index + "]", size + " > " + index, shape.element());
-        element.found = found;
+        element.foundExpr = foundExpr;
         return element;
     }
 
@@ -366,19 +368,21 @@ final class Term {
         if (inner.presence() == Presence.REQUIRED) {
             return form instanceof Path(String optional) ? child.with(new Path(optional + access)) : child;
         }
-        child.present = Cel.all(present, exists);
+        child.presentExpr = Cel.all(presentExpr, exists);
         if (inner.presence() == Presence.NULLABLE) {
-            child.present = Cel.all(child.present, child.cel + " != null");
-            child.found = Cel.all(found, Cel.implies(present, exists));
+            child.presentExpr = Cel.all(child.presentExpr, child.cel + " != null");
+            child.foundExpr = Cel.all(foundExpr, Cel.implies(presentExpr, exists));
             return child;
         }
         if (form instanceof Path(String optional)) {
             child.form = new Path(optional + optionalAccess);
-            child.present = optional + optionalAccess + ".hasValue()";
-        } else if (present.equals(Cel.TRUE)) {
+            child.presentExpr = optional + optionalAccess + ".hasValue()";
+        } else if (presentExpr.equals(Cel.TRUE)) {
             child.form = new Path(Cel.operand(cel) + optionalAccess);
         }
-        child.found = found.equals(present) ? child.present : Cel.all(found, Cel.implies(present, exists));
+        child.foundExpr = foundExpr.equals(presentExpr)
+                ? child.presentExpr
+                : Cel.all(foundExpr, Cel.implies(presentExpr, exists));
         return child;
     }
 
@@ -389,25 +393,26 @@ final class Term {
         }
         return form instanceof EmptyIfNull && fallback.equals(Cel.EMPTY_LIST)
                 ? cel
-                : Cel.conditional(present, cel, fallback);
+                : Cel.conditional(presentExpr, cel, fallback);
     }
 
     /** Returns an expression of type {@code dyn}, which is null if there is no value. */
-    String dynamic() {
-        return present.equals(Cel.TRUE) ? "dyn(" + cel + ")" : orElse("dyn(null)");
+    String dynExpr() {
+        return presentExpr.equals(Cel.TRUE) ? "dyn(" + cel + ")" : orElse("dyn(null)");
     }
 
     /** Applies a test to the value. The result without a value is {@code defaultValue}. */
-    String test(Function<Term, String> test, String defaultValue) {
-        if (present.equals(Cel.FALSE)) {
+    String testExpr(Function<Term, String> test, String defaultValue) {
+        if (presentExpr.equals(Cel.FALSE)) {
             return defaultValue;
         }
         if (form instanceof Choice(String condition, Term first, Term second)) {
-            return Cel.choose(condition, first.test(test, defaultValue), second.test(test, defaultValue));
+            return Cel.booleanConditional(
+                    condition, first.testExpr(test, defaultValue), second.testExpr(test, defaultValue));
         }
         if (form instanceof Path || form instanceof EmptyIfNull) {
             // A default with the same result saves the test for presence.
-            for (String json : defaults()) {
+            for (String json : defaultLiterals()) {
                 Term fallback = constant(Json.parse(json));
                 if (test.apply(fallback).equals(defaultValue)) {
                     return test.apply(
@@ -415,10 +420,10 @@ final class Term {
                 }
             }
         }
-        return Cel.choose(present, test.apply(assumePresent()), defaultValue);
+        return Cel.booleanConditional(presentExpr, test.apply(assumePresent()), defaultValue);
     }
 
-    private List<String> defaults() {
+    private List<String> defaultLiterals() {
         return switch (kind()) {
             case STRING, LITERAL -> List.of("\"\"", "\"0\"");
             case NAME, QUANTITY -> List.of("\"\"");
@@ -446,8 +451,8 @@ final class Term {
     }
 
     /** Returns the condition that JMESPath regards the value as true. */
-    String truthy() {
-        return test(
+    String truthyExpr() {
+        return testExpr(
                 term -> {
                     if (term.value() != null || term.members().isPresent()) {
                         return String.valueOf(
@@ -455,7 +460,7 @@ final class Term {
                     }
                     return switch (term.kind()) {
                         case NUMBER, QUANTITY -> Cel.TRUE;
-                        case BOOL -> term.isTrue();
+                        case BOOL -> term.isTrueExpr();
                         case LIST, MAP -> Cel.call(term.cel, "size") + " > 0";
                         case ANY ->
                             Cel.not(Cel.compare(term.cel, "in", "[dyn(''), dyn(false), dyn([]), dyn({}), dyn(null)]"));
@@ -466,27 +471,27 @@ final class Term {
     }
 
     /** Returns a Boolean as an expression of type {@code bool}. A field has the type {@code dyn}. */
-    String isTrue() {
+    String isTrueExpr() {
         boolean typed = value() != null
                 || !CelSyntax.isPrimary(cel)
-                || CelSyntax.outline(cel)
+                || CelSyntax.maskNestedContent(cel)
                         .matches("true|false|(.*\\.)?(has|hasValue|all|exists|contains|matches|\\w+With)\\(\\$*\\)");
         return typed && !CelSyntax.isConditional(cel) ? cel : Cel.compare(cel, "==", Cel.TRUE);
     }
 
     /** Returns the string that Kyverno substitutes for a scalar or null. */
-    Term text() {
+    Term asText() {
         if (kind().isContainer()) {
             throw new NotConvertibleException("a list or an object is used as a string, and CEL cannot format JSON");
         }
         if (form instanceof Constant(JsonNode value)) {
-            return constant(value.asString()).validIf(valid);
+            return constant(value.asString()).validIf(validityExpr);
         }
         Term text = kind().isString()
                 ? this
                 : copy("string(" + cel + ")", Shape.of(kind() == Kind.ANY ? Kind.STRING : Kind.LITERAL), new Plain());
-        return present.equals(Cel.TRUE)
+        return presentExpr.equals(Cel.TRUE)
                 ? text
-                : of(text.orElse("'null'"), text.kind().or(Kind.NAME)).validIf(valid);
+                : of(text.orElse("'null'"), text.kind().or(Kind.NAME)).validIf(validityExpr);
     }
 }

@@ -34,12 +34,18 @@ final class ValidateRule {
         scope.draft()
                 .addMatchCondition(
                         PRECONDITIONS,
-                        Cel.choose(preconditions.valid(), preconditions.expression(), String.valueOf(!ignoresErrors)));
+                        Cel.booleanConditional(
+                                preconditions.validityExpr(),
+                                preconditions.expression(),
+                                String.valueOf(!ignoresErrors)));
         String expression = Cel.all(
-                ignoresErrors ? Cel.TRUE : preconditions.valid(),
-                admits(validate, scope.object(), scope, String.valueOf(ignoresErrors)));
-        ObjectNode validation =
-                scope.draft().spec().putArray("validations").addObject().put("expression", CelLayout.of(expression));
+                ignoresErrors ? Cel.TRUE : preconditions.validityExpr(),
+                admitsExpr(validate, scope.object(), scope, String.valueOf(ignoresErrors)));
+        ObjectNode validation = scope.draft()
+                .spec()
+                .putArray("validations")
+                .addObject()
+                .put("expression", CelLayout.format(expression));
         String message = PolicyDraft.oneLine(validate.path("message").asString(""));
         validation.put(
                 "message",
@@ -50,8 +56,8 @@ final class ValidateRule {
             try {
                 validation.put(
                         "messageExpression",
-                        CelLayout.of(
-                                "string(" + Template.of(message, scope).text().cel() + ")"));
+                        CelLayout.format("string("
+                                + Template.translate(message, scope).asText().cel() + ")"));
             } catch (NotConvertibleException e) {
                 scope.draft().addNote("the variables in its message are not substituted: " + e.getMessage());
             }
@@ -59,16 +65,16 @@ final class ValidateRule {
     }
 
     /** @param onError the result if a variable cannot be substituted */
-    private static String admits(JsonNode check, Term subject, Scope scope, String onError) {
+    private static String admitsExpr(JsonNode check, Term subject, Scope scope, String onError) {
         String type = Fields.oneOf(check, TYPES);
         if (type.equals("deny")) {
             Fields.allowOnly(check.path(type), type, "conditions");
             Condition denied = Condition.of(check.at("/deny/conditions"), scope);
-            return Cel.choose(denied.valid(), Cel.not(denied.expression()), onError);
+            return Cel.booleanConditional(denied.validityExpr(), Cel.not(denied.expression()), onError);
         }
         if (type.equals("foreach")) {
             return Cel.all(Fields.list(check, type).stream()
-                    .map(each -> forEach(each, subject, scope, onError))
+                    .map(each -> translateForEach(each, subject, scope, onError))
                     .toList());
         }
         List<JsonNode> patterns = type.equals("pattern") ? List.of(check.path(type)) : Fields.list(check, type);
@@ -80,18 +86,18 @@ final class ValidateRule {
                 .map(each -> new ObjectPattern(template).match(subject, each))
                 .toList();
         String admitted = matches.size() == 1
-                ? matches.getFirst().admitted()
+                ? matches.getFirst().admittedExpr()
                 : Cel.any(
                         Cel.any(matches.stream()
-                                .map(ObjectPattern.Match::passed)
+                                .map(ObjectPattern.Match::passedExpr)
                                 .toList()),
                         Cel.all(matches.stream()
-                                .map(ObjectPattern.Match::skipped)
+                                .map(ObjectPattern.Match::skippedExpr)
                                 .toList()));
-        return Cel.choose(template.valid(), admitted, onError);
+        return Cel.booleanConditional(template.validityExpr(), admitted, onError);
     }
 
-    private static String forEach(JsonNode declaration, Term subject, Scope outer, String onError) {
+    private static String translateForEach(JsonNode declaration, Term subject, Scope outer, String onError) {
         Fields.allowOnly(
                 declaration,
                 "foreach",
@@ -103,7 +109,7 @@ final class ValidateRule {
                 "anyPattern",
                 "deny",
                 "foreach");
-        Loop loop = new Loop(Loop.asList(list(declaration, outer).ignoringErrors()));
+        Loop loop = new Loop(Loop.asList(translateList(declaration, outer).ignoringErrors()));
         Scope scope = ContextEntries.addTo(outer.enterLoop(loop), declaration);
         Term element = loop.element();
         boolean isSubject =
@@ -111,19 +117,20 @@ final class ValidateRule {
         // Kyverno reports an error only for the last element.
         String tolerated = Cel.any(onError, loop.index().cel() + " < " + Cel.call(loop.items(), "size") + " - 1");
         Condition preconditions = Condition.of(declaration.path(PRECONDITIONS), scope);
-        String admitted = admits(declaration, isSubject ? element.assumePresent() : subject, scope, tolerated);
+        String admitted = admitsExpr(declaration, isSubject ? element.assumePresent() : subject, scope, tolerated);
         return loop.all(Cel.implies(
-                element.present(),
-                Cel.choose(preconditions.valid(), Cel.implies(preconditions.expression(), admitted), tolerated)));
+                element.presentExpr(),
+                Cel.booleanConditional(
+                        preconditions.validityExpr(), Cel.implies(preconditions.expression(), admitted), tolerated)));
     }
 
     /** Returns the list of a {@code foreach} declaration, in which Kyverno substitutes no variables. */
-    static Term list(JsonNode declaration, Scope scope) {
+    static Term translateList(JsonNode declaration, Scope scope) {
         String expression = declaration.path("list").asString("");
         if (expression.contains("{{")) {
             throw new NotConvertibleException("foreach.list must be a JMESPath expression without {{ }}");
         }
-        Term list = JmesPath.of(expression, null, scope);
+        Term list = JmesPath.translateQuery(expression, null, scope);
         // A mutation must recognize the list that it iterates over.
         return scope.depth() == 0 && !scope.draft().mutates() && list.cel().contains(" ")
                 ? list.asVariable(scope.draft()

@@ -50,9 +50,9 @@ final class VerifyImagesRule {
         boolean pins = entry.path("mutateDigest").asBoolean(true);
         require(pins || !entry.path("verifyDigest").asBoolean(true), "with mutateDigest, or without verifyDigest");
         ObjectNode result = scope.draft().spec().putObject(FIELD);
-        List<String> keys = keys(entry.at("/attestors/0"));
-        references(entry, "imageReferences").forEach(result.putArray("images")::add);
-        references(entry, "skipImageReferences")
+        List<String> keys = publicKeys(entry.at("/attestors/0"));
+        imageReferences(entry, "imageReferences").forEach(result.putArray("images")::add);
+        imageReferences(entry, "skipImageReferences")
                 .forEach(each -> result.withArrayProperty("excludeImages").add(each));
         keys.forEach(result.putArray("publicKeys")::add);
         result.put("pinDigest", pins);
@@ -62,7 +62,7 @@ final class VerifyImagesRule {
                         "also covers image volumes; add its registries to imageVerification.registries in the chart of the webhook service");
     }
 
-    private static List<String> references(JsonNode entry, String field) {
+    private static List<String> imageReferences(JsonNode entry, String field) {
         List<String> references = Fields.strings(entry, field);
         require(
                 references.stream().allMatch(REFERENCE.asMatchPredicate()),
@@ -70,7 +70,7 @@ final class VerifyImagesRule {
         return references;
     }
 
-    private static List<String> keys(JsonNode attestors) {
+    private static List<String> publicKeys(JsonNode attestors) {
         Fields.allowOnly(attestors, FIELD + ".attestors", "count", "entries");
         List<String> all = new ArrayList<>();
         for (JsonNode entry : Fields.list(attestors, "entries")) {

@@ -17,7 +17,7 @@ final class Wildcards {
         return pattern.contains("*") || pattern.contains("?");
     }
 
-    static String matchesAny(String value, List<String> patterns) {
+    static String matchesAnyExpr(String value, List<String> patterns) {
         return Cel.any(Stream.concat(
                         Stream.of(Cel.in(
                                 value,
@@ -26,19 +26,19 @@ final class Wildcards {
                 .toList());
     }
 
-    static String matchesAny(Term value, List<String> patterns) {
+    static String matchesAnyExpr(Term value, List<String> patterns) {
         String text = value.constantText();
         return text == null
-                ? matchesAny(value.cel(), patterns)
+                ? matchesAnyExpr(value.cel(), patterns)
                 : String.valueOf(
-                        patterns.stream().anyMatch(each -> com.google.re2j.Pattern.matches(regex(each), text)));
+                        patterns.stream().anyMatch(each -> com.google.re2j.Pattern.matches(toRegex(each), text)));
     }
 
     /** Tests a string against a pattern that may be known only at run time. */
-    static String matches(Term value, Term pattern) {
+    static String matchesExpr(Term value, Term pattern) {
         String text = pattern.constantText();
         if (text != null) {
-            return matchesAny(value, List.of(text));
+            return matchesAnyExpr(value, List.of(text));
         }
         if (!canOccurIn(pattern)) {
             return Cel.compare(value.cel(), "==", pattern.cel());
@@ -60,16 +60,16 @@ final class Wildcards {
         if (affix.matches()) {
             String function =
                     affix.group(1).isEmpty() ? "startsWith" : affix.group(3).isEmpty() ? "endsWith" : "contains";
-            return Cel.call(value, function, Cel.string(affix.group(2)));
+            return Cel.call(value, function, Cel.stringLiteral(affix.group(2)));
         }
         return switch (pattern) {
             case "*" -> Cel.TRUE;
             case "?*", "*?" -> Cel.compare(value, "!=", "''");
-            default -> Cel.call(value, "matches", Cel.string(regex(pattern)));
+            default -> Cel.call(value, "matches", Cel.stringLiteral(toRegex(pattern)));
         };
     }
 
-    private static String regex(String pattern) {
+    private static String toRegex(String pattern) {
         return "(?s)^"
                 + pattern.replaceAll("[\\\\.+()|\\[\\]{}^$]", "\\\\$0")
                         .replace("?", ".")

@@ -17,11 +17,11 @@ public final class JsonPatchDiff {
     /** Returns the patch operations; empty if the objects are equal. */
     public static ArrayNode between(JsonNode before, JsonNode after) {
         ArrayNode operations = Json.array();
-        add("", before, after, operations);
+        addDifferences("", before, after, operations);
         return operations;
     }
 
-    private static void add(String path, JsonNode before, JsonNode after, ArrayNode operations) {
+    private static void addDifferences(String path, JsonNode before, JsonNode after, ArrayNode operations) {
         if (Json.same(before, after)) {
             return;
         }
@@ -31,14 +31,14 @@ public final class JsonPatchDiff {
                     .forEach(name -> operation("remove", childPath(path, name), operations));
             after.forEachEntry((name, value) -> {
                 if (before.has(name)) {
-                    add(childPath(path, name), before.get(name), value, operations);
+                    addDifferences(childPath(path, name), before.get(name), value, operations);
                 } else {
                     operation("add", childPath(path, name), operations).set("value", value);
                 }
             });
         } else if (before.isArray() && after.isArray() && before.size() == after.size()) {
             for (int i = 0; i < before.size(); i++) {
-                add(path + "/" + i, before.get(i), after.get(i), operations);
+                addDifferences(path + "/" + i, before.get(i), after.get(i), operations);
             }
         } else {
             operation("replace", path, operations).set("value", after);

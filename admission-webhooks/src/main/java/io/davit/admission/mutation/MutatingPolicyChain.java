@@ -4,7 +4,7 @@ import io.davit.admission.builtin.CheckableKind;
 import io.davit.admission.known.KnownObjects;
 import io.davit.admission.known.ParamResolver;
 import io.davit.admission.verdict.Action;
-import io.davit.admission.verdict.Cleanup;
+import io.davit.admission.verdict.CleanupUpdates;
 import io.davit.admission.verdict.Mutator;
 import io.davit.admission.verdict.PodTemplate;
 import io.davit.admission.verdict.PolicySet;
@@ -43,7 +43,7 @@ import tools.jackson.databind.node.ObjectNode;
  */
 public final class MutatingPolicyChain {
 
-    private static final Result.Violation NOT_IDEMPOTENT = new Result.Violation(
+    private static final Result.Violation NOT_IDEMPOTENT_MESSAGE = new Result.Violation(
             Action.Warn,
             "the mutation is not idempotent, so it is applied to the pods but not to their template",
             Reason.INVALID);
@@ -57,7 +57,7 @@ public final class MutatingPolicyChain {
     /** Provides the schemas for merging apply configurations. */
     public interface Types {
 
-        Optional<Type> of(MatchedVersion version);
+        Optional<Type> typeOf(MatchedVersion version);
     }
 
     /** @param onTemplate whether the invocation matched the request's pod template instead of its object */
@@ -68,7 +68,7 @@ public final class MutatingPolicyChain {
 
     private MutatingPolicyChain(PolicySet policies, ReviewedRequest request, KnownObjects knownObjects, Types types) {
         this.policies = policies;
-        this.params = policies.params(knownObjects);
+        this.params = policies.paramResolver(knownObjects);
         this.request = request;
         this.types = types;
     }
@@ -98,7 +98,7 @@ public final class MutatingPolicyChain {
 
     /** Returns the invocations to repeat. A mutation must not keep an object from being deleted. */
     private List<Call> invokeAll(Predicate<Mutator> selected) {
-        if (request.object(request.sentVersion()) == null || Cleanup.isCleanupUpdate(request)) {
+        if (request.object(request.sentVersion()) == null || CleanupUpdates.isCleanupUpdate(request)) {
             return List.of();
         }
         // As in the API server, policies are matched before any mutation.
@@ -106,7 +106,7 @@ public final class MutatingPolicyChain {
         for (Mutator each :
                 policies.mutators(request.requestVersion().resource().groupResource())) {
             if (selected.test(each) && request.hasExpectedVersion(each.constraints())) {
-                match(each, calls);
+                collectMatchingCalls(each, calls);
             }
         }
         List<Call> reinvocations = new ArrayList<>();
@@ -118,10 +118,11 @@ public final class MutatingPolicyChain {
         return reinvocations;
     }
 
-    private void match(Mutator mutator, List<Call> into) {
-        PodTemplate template = mutator.template(request);
+    private void collectMatchingCalls(Mutator mutator, List<Call> into) {
+        PodTemplate template = mutator.podTemplate(request);
         PolicyRequest subject = template == null ? request : template.createRequest(template.pod());
-        List<Invocation<MutatingPolicy>> invocations = Invocation.all(List.of(mutator.boundPolicy()), subject, params);
+        List<Invocation<MutatingPolicy>> invocations =
+                Invocation.forRequest(List.of(mutator.boundPolicy()), subject, params);
         String exception = invocations.isEmpty() ? "" : policies.findException(mutator.name(), request, subject);
         if (exception.isEmpty()) {
             invocations.forEach(each -> into.add(new Call(mutator, each, template != null)));
@@ -155,19 +156,19 @@ public final class MutatingPolicyChain {
 
     /** The policy will also be invoked for the template's pods, so it must accept its own result unchanged. */
     private @Nullable List<Result.Violation> mutateTemplate(Call call) {
-        PodTemplate template = call.mutator().template(request);
+        PodTemplate template = call.mutator().podTemplate(request);
         MutationResult first = template == null ? null : mutate(call, template.pod(), template::createRequest);
         if (template == null || first == null) {
             return null;
         }
         List<Result.Violation> violations = violations(call, first);
         if (violations.isEmpty() && !Json.same(first.object(), template.pod())) {
-            boolean stillMatches = !Invocation.all(
+            boolean stillMatches = !Invocation.forRequest(
                             List.of(call.mutator().boundPolicy()), template.createRequest(first.object()), params)
                     .isEmpty();
             MutationResult second = stillMatches ? mutate(call, first.object(), template::createRequest) : null;
             if (second != null && !(violations(call, second).isEmpty() && Json.same(second.object(), first.object()))) {
-                return List.of(NOT_IDEMPOTENT);
+                return List.of(NOT_IDEMPOTENT_MESSAGE);
             }
             request.replaceObject(template.workloadWith(first.object()));
         }
@@ -223,7 +224,7 @@ public final class MutatingPolicyChain {
             case Mutation.Apply apply -> {
                 ObjectNode configuration = MutationEvaluator.evaluateApplyConfiguration(apply, invocation, subject);
                 GroupVersionKind kind = invocation.matchedVersion().kind();
-                Type type = types.of(invocation.matchedVersion())
+                Type type = types.typeOf(invocation.matchedVersion())
                         .orElseThrow(() -> ApplyConfigurationMerger.unknownType(kind));
                 yield ApplyConfigurationMerger.merge(type, kind, object, configuration);
             }

@@ -49,7 +49,7 @@ public final class ImageRepository {
     }
 
     /** Returns the image's digest, which for a multi-platform image is that of its index. */
-    public String digest() throws RegistryException {
+    public String resolveDigest() throws RegistryException {
         if (image.hasDigest()) {
             return image.version();
         }
@@ -66,24 +66,24 @@ public final class ImageRepository {
     }
 
     /** Returns the manifest with a tag, or an empty object if there is none. */
-    public JsonNode manifest(String tag) throws RegistryException {
+    public JsonNode fetchManifest(String tag) throws RegistryException {
         HttpResponse<byte[]> response = send("GET", "manifests/" + tag);
         return response.statusCode() == HttpURLConnection.HTTP_NOT_FOUND ? Json.object() : parseJson(response);
     }
 
-    public JsonNode manifest(JsonNode descriptor) throws RegistryException {
-        return manifest(digestOf(descriptor));
+    public JsonNode fetchManifest(JsonNode descriptor) throws RegistryException {
+        return fetchManifest(digestOf(descriptor));
     }
 
-    public byte[] blob(JsonNode descriptor) throws RegistryException {
+    public byte[] fetchBlob(JsonNode descriptor) throws RegistryException {
         return requireSuccess(send("GET", "blobs/" + digestOf(descriptor))).body();
     }
 
     /** Returns the descriptors of the manifests that refer to a digest. Registries without that API keep them in a tag. */
-    public JsonNode referrers(String digest) throws RegistryException {
+    public JsonNode fetchReferrers(String digest) throws RegistryException {
         HttpResponse<byte[]> response = send("GET", "referrers/" + digest);
         boolean unsupported = Set.of(400, 404, 405, 406).contains(response.statusCode());
-        return (unsupported ? manifest(digest.replace(':', '-')) : parseJson(response)).path("manifests");
+        return (unsupported ? fetchManifest(digest.replace(':', '-')) : parseJson(response)).path("manifests");
     }
 
     private static String digestOf(JsonNode descriptor) throws RegistryException {

@@ -53,7 +53,7 @@ public record PullSecrets(Source cluster, String namespace, List<String> names, 
     }
 
     /** Returns the {@code Authorization} headers to try. As the kubelet does, skips missing and malformed Secrets. */
-    public List<String> authorizations(ImageReference image, Scope scope) throws RegistryException {
+    public List<String> authorizationHeaders(ImageReference image, Scope scope) throws RegistryException {
         List<JsonNode> secrets = new ArrayList<>();
         if (usePodSecrets) {
             // Unlike a pod, a template has not inherited the pull secrets of its ServiceAccount.

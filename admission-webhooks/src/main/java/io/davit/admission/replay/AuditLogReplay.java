@@ -74,7 +74,7 @@ public final class AuditLogReplay {
         return denialSummary;
     }
 
-    public void add(ObjectNode event) {
+    public void replayEvent(ObjectNode event) {
         String operation = OPERATIONS.get(event.path("verb").asString(""));
         if (operation == null || !wasPersisted(event)) {
             return;
@@ -92,7 +92,7 @@ public final class AuditLogReplay {
                                 ? reference.path("name").asString("")
                                 : Meta.of(written).name());
         boolean deleted = operation.equals("DELETE");
-        if (!constraintsByResource.of(resource.groupResource()).isEmpty()) {
+        if (!constraintsByResource.candidatesFor(resource.groupResource()).isEmpty()) {
             ObjectNode old = operation.equals("CREATE") ? null : states.get(key);
             ObjectNode subject = deleted && old != null ? old : written;
             if (isRecent(event)) {
@@ -176,7 +176,7 @@ public final class AuditLogReplay {
         }
         List<Result> results = policies.validate(
                 new ReviewedRequest(request, knownObjects::namespace, any -> new DenyAllAuthorizer()), knownObjects);
-        denialSummary.add(object, user.path("username").asString(""), results, unknownBefore && !created);
+        denialSummary.recordResults(object, user.path("username").asString(""), results, unknownBefore && !created);
     }
 
     /**

@@ -22,7 +22,7 @@ import tools.jackson.databind.node.ObjectNode;
 public final class DenialSummary {
 
     private static final int MAX_DISTINCT_DENIALS = 10_000;
-    private static final int MAX_LISTED = 20;
+    private static final int MAX_LISTED_DENIALS = 20;
 
     private final SortedMap<String, PolicyDenials> policies = new TreeMap<>();
     private long writesWithoutObject;
@@ -33,8 +33,8 @@ public final class DenialSummary {
     private static final class PolicyDenials {
 
         private final Map<Denial, Long> denialCounts = new LinkedHashMap<>();
-        private long evaluated;
-        private long rejected;
+        private long evaluatedCount;
+        private long rejectedCount;
 
         Stream<Map.Entry<Denial, Long>> mostFrequentFirst() {
             return denialCounts.entrySet().stream()
@@ -51,15 +51,15 @@ public final class DenialSummary {
     }
 
     /**
-     * @param guessed whether an update was evaluated as a create
+     * @param evaluatedAsCreate whether an update was evaluated as a create
      */
-    void add(ObjectNode object, String user, List<Result> results, boolean guessed) {
-        writesWithoutOldObject += guessed && !results.isEmpty() ? 1 : 0;
+    void recordResults(ObjectNode object, String user, List<Result> results, boolean evaluatedAsCreate) {
+        writesWithoutOldObject += evaluatedAsCreate && !results.isEmpty() ? 1 : 0;
         for (Result result : results) {
             PolicyDenials policy = policies.computeIfAbsent(result.policy(), any -> new PolicyDenials());
-            policy.evaluated++;
+            policy.evaluatedCount++;
             if (!result.nonExemptViolations().isEmpty()) {
-                policy.rejected++;
+                policy.rejectedCount++;
                 Denial found = new Denial(title(object), user, String.join("; ", result.messages()));
                 if (policy.denialCounts.size() < MAX_DISTINCT_DENIALS || policy.denialCounts.containsKey(found)) {
                     policy.denialCounts.merge(found, 1L, Long::sum);
@@ -77,29 +77,30 @@ public final class DenialSummary {
     }
 
     public boolean hasDenials() {
-        return policies.values().stream().anyMatch(each -> each.rejected > 0);
+        return policies.values().stream().anyMatch(each -> each.rejectedCount > 0);
     }
 
     /** Returns whether the log has matching writes, but none of them includes the object. */
     public boolean hasNoObjects() {
-        return writesWithoutObject > 0 && policies.values().stream().allMatch(each -> each.evaluated == 0);
+        return writesWithoutObject > 0 && policies.values().stream().allMatch(each -> each.evaluatedCount == 0);
     }
 
     public List<String> lines() {
         List<String> lines = new ArrayList<>();
         policies.forEach((name, policy) -> {
-            lines.add("%s would have denied %d of %d writes".formatted(name, policy.rejected, policy.evaluated));
+            lines.add("%s would have denied %d of %d writes"
+                    .formatted(name, policy.rejectedCount, policy.evaluatedCount));
             policy.mostFrequentFirst()
-                    .limit(MAX_LISTED)
+                    .limit(MAX_LISTED_DENIALS)
                     .forEach(each -> lines.add("  %d x %s by %s: %s"
                             .formatted(
                                     each.getValue(),
                                     each.getKey().object(),
                                     each.getKey().user(),
                                     each.getKey().message())));
-            if (policy.denialCounts.size() > MAX_LISTED) {
+            if (policy.denialCounts.size() > MAX_LISTED_DENIALS) {
                 lines.add("  %d more cases omitted; -o json shows them"
-                        .formatted(policy.denialCounts.size() - MAX_LISTED));
+                        .formatted(policy.denialCounts.size() - MAX_LISTED_DENIALS));
             }
         });
         if (writesWithoutOldObject > 0) {
@@ -120,8 +121,8 @@ public final class DenialSummary {
         policies.forEach((name, policy) -> {
             ArrayNode cases = list.addObject()
                     .put("policy", name)
-                    .put("judged", policy.evaluated)
-                    .put("refused", policy.rejected)
+                    .put("judged", policy.evaluatedCount)
+                    .put("refused", policy.rejectedCount)
                     .putArray("cases");
             policy.mostFrequentFirst()
                     .forEach(each -> cases.addObject()

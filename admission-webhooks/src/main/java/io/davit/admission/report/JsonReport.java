@@ -12,13 +12,13 @@ final class JsonReport {
 
     private JsonReport() {}
 
-    static String of(List<CheckedManifest> checked) {
+    static String render(List<CheckedManifest> checked) {
         ObjectNode report = Json.object();
         ArrayNode objects = report.putArray("objects");
         ArrayNode policies = report.putArray("policies");
         for (CheckedManifest each : checked) {
             Meta meta = Meta.of(each.manifest().object());
-            ObjectNode object = (each.input() ? objects : policies)
+            ObjectNode object = (each.isInputObject() ? objects : policies)
                     .addObject()
                     .put("file", each.manifest().file())
                     .put("line", each.manifest().line())

@@ -16,7 +16,7 @@ final class JunitReport {
 
     private JunitReport() {}
 
-    static String of(List<CheckedManifest> checked) {
+    static String render(List<CheckedManifest> checked) {
         Map<String, List<CheckedManifest>> files = checked.stream()
                 .collect(
                         Collectors.groupingBy(each -> each.manifest().file(), LinkedHashMap::new, Collectors.toList()));

@@ -6,10 +6,10 @@ import java.util.function.Function;
 
 /** The output formats of a report. */
 public enum ReportFormat {
-    TEXT(TextReport::of),
-    JSON(JsonReport::of),
-    JUNIT(JunitReport::of),
-    SARIF(SarifReport::of);
+    TEXT(TextReport::render),
+    JSON(JsonReport::render),
+    JUNIT(JunitReport::render),
+    SARIF(SarifReport::render);
 
     private final Function<List<CheckedManifest>, String> writer;
 

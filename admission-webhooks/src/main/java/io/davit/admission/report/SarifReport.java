@@ -34,7 +34,7 @@ public final class SarifReport {
     }
 
     /** Reports the findings of a policy check. */
-    static String of(List<CheckedManifest> checked) {
+    static String render(List<CheckedManifest> checked) {
         SarifReport report = new SarifReport();
         checked.stream()
                 .flatMap(each -> each.findings().stream())

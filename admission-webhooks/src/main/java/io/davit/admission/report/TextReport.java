@@ -10,14 +10,14 @@ final class TextReport {
 
     private TextReport() {}
 
-    static String of(List<CheckedManifest> checked) {
+    static String render(List<CheckedManifest> checked) {
         StringBuilder text = new StringBuilder();
         for (CheckedManifest each : checked) {
-            each.findings().forEach(finding -> text.append(line(each.manifest(), finding)));
+            each.findings().forEach(finding -> text.append(formatLine(each.manifest(), finding)));
         }
         long rejected = checked.stream().filter(CheckedManifest::isRejected).count();
         long unchecked = checked.stream().filter(CheckedManifest::isUnchecked).count();
-        long objects = checked.stream().filter(CheckedManifest::input).count();
+        long objects = checked.stream().filter(CheckedManifest::isInputObject).count();
         return text.append(objects == 1 ? "1 object" : objects + " objects")
                 .append(rejected == 0 ? ", none refused" : ", " + rejected + " refused")
                 .append(unchecked == 0 ? "" : ", " + unchecked + " not checked")
@@ -25,7 +25,7 @@ final class TextReport {
                 .toString();
     }
 
-    private static String line(Manifest manifest, Finding finding) {
+    private static String formatLine(Manifest manifest, Finding finding) {
         String policy = finding.policy().isEmpty() ? "" : " (" + finding.policy() + ")";
         String title = manifest.title().isEmpty() ? "" : manifest.title() + ": ";
         return "%s:%d: %s%s%s%s%n"

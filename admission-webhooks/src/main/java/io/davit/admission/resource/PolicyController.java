@@ -32,11 +32,11 @@ import tools.jackson.databind.node.ObjectNode;
 public final class PolicyController implements AutoCloseable {
 
     private static final Map<GroupVersionKind, String> PLURALS = Map.of(
-            PolicyResources.VALIDATING, "validatingpolicies",
-            PolicyResources.MUTATING, "mutatingpolicies",
+            PolicyResources.VALIDATING_KIND, "validatingpolicies",
+            PolicyResources.MUTATING_KIND, "mutatingpolicies",
             PolicyException.KIND, "policyexceptions");
     private static final List<GroupVersionKind> KINDS =
-            List.of(PolicyResources.VALIDATING, PolicyResources.MUTATING, PolicyException.KIND);
+            List.of(PolicyResources.VALIDATING_KIND, PolicyResources.MUTATING_KIND, PolicyException.KIND);
 
     private final PolicySet configuredPolicies;
     private final ActivePolicies activePolicies;
@@ -47,10 +47,10 @@ public final class PolicyController implements AutoCloseable {
     private final Map<String, TrackedResource> trackedResources = new HashMap<>();
     private final PolicyDiagnostics diagnostics;
     private final FailurePolicy failurePolicy;
-    private List<PolicySet> activated = List.of();
+    private List<PolicySet> activatedPolicies = List.of();
     private volatile Runnable listener = () -> {};
     private volatile WebhookState webhookState = new WebhookState.Unknown();
-    private volatile Set<RequiredObjects> evicted = Set.of();
+    private volatile Set<RequiredObjects> evictedObjects = Set.of();
     private volatile int notReadyCount;
 
     /**
@@ -83,12 +83,12 @@ public final class PolicyController implements AutoCloseable {
     }
 
     /** Calls the listener if the state of the webhooks or the evicted objects have changed since the last call. */
-    public void observe(WebhookState state) {
+    public void notifyIfChanged(WebhookState state) {
         Set<RequiredObjects> current =
                 Set.copyOf(referencedObjects.knownObjects().evicted());
-        if (!state.equals(webhookState) || !current.equals(evicted)) {
+        if (!state.equals(webhookState) || !current.equals(evictedObjects)) {
             webhookState = state;
-            evicted = current;
+            evictedObjects = current;
             listener.run();
         }
     }
@@ -115,16 +115,16 @@ public final class PolicyController implements AutoCloseable {
                 .map(each -> track(each).policies())
                 .filter(Objects::nonNull)
                 .toList();
-        if (!loaded.equals(activated)) {
-            activated = loaded;
+        if (!loaded.equals(activatedPolicies)) {
+            activatedPolicies = loaded;
             activePolicies.set(configuredPolicies.with(loaded));
-            referencedObjects.retain(activePolicies.get().requiredObjects());
+            referencedObjects.retainWatches(activePolicies.get().requiredObjects());
         }
         Set<String> policies = activePolicies.get().names();
         WebhookState state = webhookState;
         int unready = 0;
         for (ObjectNode each : all) {
-            Optional<Readiness> readiness = readiness(each, policies, state);
+            Optional<Readiness> readiness = computeReadiness(each, policies, state);
             readiness.ifPresent(
                     known -> statusWriter.write(each, known, track(each).lastValid(each)));
             unready += readiness.map(Readiness::isReady).orElse(true) ? 0 : 1;
@@ -160,14 +160,14 @@ public final class PolicyController implements AutoCloseable {
             return configuredPolicies.exceptions().stream()
                     .anyMatch(each -> each.name().equals(name));
         }
-        return kind.equals(PolicyResources.VALIDATING)
+        return kind.equals(PolicyResources.VALIDATING_KIND)
                 ? configuredPolicies.validatingConstraints().containsKey(name)
                 : configuredPolicies.mutatingPolicies().stream()
                         .anyMatch(each -> each.name().equals(name));
     }
 
     /** Returns empty until it is known whether a loaded policy is enforced. */
-    private Optional<Readiness> readiness(ObjectNode resource, Set<String> policies, WebhookState state) {
+    private Optional<Readiness> computeReadiness(ObjectNode resource, Set<String> policies, WebhookState state) {
         Readiness loaded = loadResult(resource, policies);
         PolicySet resourcePolicies = track(resource).policies();
         if (resourcePolicies == null

@@ -63,15 +63,16 @@ public final class PolicyDiagnostics {
                 : compiled.validatingScopes();
         for (PolicyScope scope : scopes) {
             List<ServedResource> matched = servedResources().stream()
-                    .filter(each -> scope.policy().rules().stream()
+                    .filter(each -> scope.policyConstraints().rules().stream()
                             .anyMatch(rule -> rule.coversAny(each.resource(), each.namespaced())))
                     .toList();
-            Optional<Readiness> problem = neverMatchesReason(scope.policy(), matched)
+            Optional<Readiness> problem = neverMatchesReason(scope.policyConstraints(), matched)
                     .map(reason -> new Readiness(Reason.NeverMatches, "Matches nothing: " + reason))
                     .or(() -> checkReadable(compiled.referencedObjects()))
                     .or(() -> checkParameter(resource.path("spec"), configured))
                     .or(() -> undefinedFields
-                            .computeIfAbsent(compiled, any -> UndefinedFields.find(resource, scope.policy(), matched))
+                            .computeIfAbsent(
+                                    compiled, any -> UndefinedFields.find(resource, scope.policyConstraints(), matched))
                             .map(reason -> activeWithProblem(Reason.UndefinedField, reason)));
             if (problem.isPresent()) {
                 return problem;
@@ -142,7 +143,7 @@ public final class PolicyDiagnostics {
                 && ServedResource.of(kind, servedResources)
                         .map(ServedResource::namespaced)
                         .orElse(true);
-        ParamResolver params = configured.params(referencedObjects.knownObjects());
+        ParamResolver params = configured.paramResolver(referencedObjects.knownObjects());
         return kind.kind().isEmpty()
                         || name.isEmpty()
                         || dependsOnRequest

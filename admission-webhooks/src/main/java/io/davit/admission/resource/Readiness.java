@@ -39,7 +39,7 @@ record Readiness(Reason reason, String message) {
      *
      * @param lastValid null if no revision has been valid
      */
-    ObjectNode status(ObjectNode resource, @Nullable Revision lastValid, Instant now) {
+    ObjectNode toStatus(ObjectNode resource, @Nullable Revision lastValid, Instant now) {
         int generation = Math.toIntExact(Meta.of(resource).generation());
         String ready = isReady() ? "True" : "False";
         JsonNode stored = resource.at("/status/conditions/0");

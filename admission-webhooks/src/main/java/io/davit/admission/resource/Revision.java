@@ -61,8 +61,8 @@ record Revision(ObjectNode json) {
             return Optional.empty();
         }
         copy.withObjectProperty("annotations")
-                .put(PolicyObjects.ALLOW_EXISTING_VIOLATIONS, "false")
-                .remove(PolicyObjects.LOOKUPS);
+                .put(PolicyObjects.ALLOW_EXISTING_VIOLATIONS_ANNOTATION, "false")
+                .remove(PolicyObjects.LOOKUPS_ANNOTATION);
         spec.retain("matchConstraints", "matchConditions", "validationActions");
         spec.withArrayProperty("matchConditions")
                 .removeIf(each -> each.path("expression").asString("").contains("params"));

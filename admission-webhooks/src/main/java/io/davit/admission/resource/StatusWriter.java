@@ -46,7 +46,7 @@ final class StatusWriter {
     void write(ObjectNode resource, Readiness readiness, @Nullable Revision lastValid) {
         Meta meta = Meta.of(resource);
         Instant now = clock.instant();
-        ObjectNode status = readiness.status(resource, lastValid, now);
+        ObjectNode status = readiness.toStatus(resource, lastValid, now);
         WrittenStatus before = lastWritten.get(meta.uid());
         if (status.equals(resource.get("status"))
                 || (before != null

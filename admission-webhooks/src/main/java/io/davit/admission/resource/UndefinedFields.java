@@ -78,8 +78,8 @@ final class UndefinedFields {
                 String field = error.substring(error.indexOf('\'') + 1, error.length() - 1);
                 if (Collections.frequency(errors, error) >= kinds.size()
                         && matched.stream()
-                                .noneMatch(each ->
-                                        hasHiddenField(BuiltInSchemas.of(each.kind()), field, new HashSet<>()))) {
+                                .noneMatch(each -> hasHiddenField(
+                                        BuiltInSchemas.schemaFor(each.kind()), field, new HashSet<>()))) {
                     return Optional.of(paths.get(warning.fieldRef()) + " has an error at " + error);
                 }
             }
@@ -102,6 +102,7 @@ final class UndefinedFields {
     private static PolicyTypeCheck.TypedKind typedKind(GroupVersionKind kind) {
         return new PolicyTypeCheck.TypedKind(
                 kind,
-                Objects.requireNonNullElse(Type.ofResource(BuiltInSchemas.of(kind), kind.kind(), null), Type.DYN));
+                Objects.requireNonNullElse(
+                        Type.ofResource(BuiltInSchemas.schemaFor(kind), kind.kind(), null), Type.DYN));
     }
 }

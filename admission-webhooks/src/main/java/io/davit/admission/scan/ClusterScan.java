@@ -59,14 +59,14 @@ public final class ClusterScan {
             ScanReports reports,
             BiConsumer<ObjectNode, List<Result>> listener) {
         Owners owners = Owners.forScan(withLastLookupCache(new StoredWorkloads(cluster)));
-        plan(policies, ServedResource.discover(cluster)).forEach((resource, selected) -> {
+        assignPoliciesToResources(policies, ServedResource.discover(cluster)).forEach((resource, selected) -> {
             try {
                 cluster.list(resource, "", object -> {
                     if (!Meta.of(object).isTerminating()) {
                         ReviewedRequest request = ReviewedRequest.forCreate(resource.resource(), object, namespaces);
                         request.inheritFrom(owners);
                         List<Result> results = policies.validate(request, knownObjects, selected::contains);
-                        reports.add(object, results);
+                        reports.addResults(object, results);
                         listener.accept(object, results);
                     }
                 });
@@ -92,7 +92,8 @@ public final class ClusterScan {
     }
 
     /** Assigns each policy the most preferred version of each resource that it matches. */
-    private static Map<ServedResource, Set<MatchConstraints>> plan(PolicySet policies, List<ServedResource> served) {
+    private static Map<ServedResource, Set<MatchConstraints>> assignPoliciesToResources(
+            PolicySet policies, List<ServedResource> served) {
         Map<ServedResource, Set<MatchConstraints>> plan = new LinkedHashMap<>();
         for (MatchConstraints policy : policies.validatingConstraints().values()) {
             Set<GroupResource> seen = new HashSet<>();

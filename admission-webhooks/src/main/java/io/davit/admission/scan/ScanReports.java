@@ -29,7 +29,7 @@ public final class ScanReports {
 
     private final Limits limits;
     private final Instant time;
-    private final SortedMap<String, Report> byNamespace = new TreeMap<>();
+    private final SortedMap<String, Report> reportsByNamespace = new TreeMap<>();
     private final Map<CountKey, Long> resultCounts = new HashMap<>();
     private final SortedMap<String, String> skippedResources = new TreeMap<>();
     private long objectCount;
@@ -82,11 +82,11 @@ public final class ScanReports {
         return empty;
     }
 
-    void add(ObjectNode object, List<Result> results) {
+    void addResults(ObjectNode object, List<Result> results) {
         objectCount++;
         for (Result result : results) {
             Status status = Status.of(result.outcome());
-            Report report = count(Meta.of(object).namespace(), new CountKey(result.policy(), status), 1);
+            Report report = addToSummary(Meta.of(object).namespace(), new CountKey(result.policy(), status), 1);
             if (status != Status.pass
                     && report.results().size() < limits.perNamespace()
                     && listedCount < limits.total()) {
@@ -97,15 +97,15 @@ public final class ScanReports {
     }
 
     /** Counts results without listing them. */
-    void addUnlisted(String namespace, CountKey tally, long results) {
-        var _ = count(namespace, tally, results);
+    void addUnlisted(String namespace, CountKey countKey, long results) {
+        var _ = addToSummary(namespace, countKey, results);
     }
 
-    private Report count(String namespace, CountKey tally, long results) {
-        Report report = byNamespace.computeIfAbsent(
+    private Report addToSummary(String namespace, CountKey countKey, long results) {
+        Report report = reportsByNamespace.computeIfAbsent(
                 namespace, any -> new Report(new EnumMap<>(Status.class), new ArrayList<>()));
-        report.summary().merge(tally.status(), results, Long::sum);
-        resultCounts.merge(tally, results, Long::sum);
+        report.summary().merge(countKey.status(), results, Long::sum);
+        resultCounts.merge(countKey, results, Long::sum);
         return report;
     }
 
@@ -120,7 +120,7 @@ public final class ScanReports {
 
     private static String message(Result result) {
         String all = String.join("; ", result.messages());
-        return (result.exception().isEmpty() ? "" : "exempted by " + result.exception() + ": ")
+        return (result.exceptionName().isEmpty() ? "" : "exempted by " + result.exceptionName() + ": ")
                 + (all.length() > MAX_MESSAGE_LENGTH
                         ? all.substring(0, all.offsetByCodePoints(MAX_MESSAGE_LENGTH, -1)) + "…"
                         : all);
@@ -149,7 +149,7 @@ public final class ScanReports {
 
     /** Returns the listed results, sorted by namespace. */
     public List<ListedResult> listedResults() {
-        return byNamespace.values().stream()
+        return reportsByNamespace.values().stream()
                 .flatMap(report -> report.results().stream())
                 .toList();
     }
@@ -160,7 +160,7 @@ public final class ScanReports {
     public ObjectNode toJson() {
         ObjectNode list = Json.object().put("apiVersion", "v1").put("kind", "List");
         ArrayNode items = list.putArray("items");
-        byNamespace.forEach((namespace, report) -> write(namespace, report, items.addObject()));
+        reportsByNamespace.forEach((namespace, report) -> write(namespace, report, items.addObject()));
         return list;
     }
 

@@ -56,9 +56,9 @@ public final class WorkloadResults {
         }
     }
 
-    public void add(ObjectNode object, List<Result> found) {
+    public void addResults(ObjectNode object, List<Result> objectResults) {
         Reference self = reference(Meta.of(object).namespace(), object, object.path("metadata"));
-        Optional<Reference> controller = controller(object, self);
+        Optional<Reference> controller = controllerOf(object, self);
         if (controller.isPresent()
                 && self.isKind("apps/v1", "ReplicaSet")
                 && object.at("/spec/replicas").asInt(1) == 0) {
@@ -66,7 +66,7 @@ public final class WorkloadResults {
             return;
         }
         if (freeBytes <= 0) {
-            found.forEach(result -> unlistedByNamespace
+            objectResults.forEach(result -> unlistedByNamespace
                     .computeIfAbsent(self.namespace(), any -> new HashMap<>())
                     .merge(
                             new ScanReports.CountKey(result.policy(), ScanReports.Status.of(result.outcome())),
@@ -82,8 +82,10 @@ public final class WorkloadResults {
             cronJobs.put(self, workload);
             freeBytes -= WORKLOAD_BYTES;
         }
-        found.forEach(result -> merge(
-                results, workload, new Result(result.policy(), result.violations(), result.exception(), Map.of(), 0)));
+        objectResults.forEach(result -> merge(
+                results,
+                workload,
+                new Result(result.policy(), result.violations(), result.exceptionName(), Map.of(), 0)));
         freeBytes -= estimateBytes(workload);
     }
 
@@ -101,7 +103,7 @@ public final class WorkloadResults {
         return bytes;
     }
 
-    private Optional<Reference> controller(ObjectNode object, Reference self) {
+    private Optional<Reference> controllerOf(ObjectNode object, Reference self) {
         if (!self.isKind("v1", "Pod") && !self.isKind("apps/v1", "ReplicaSet") && !self.isKind("batch/v1", "Job")) {
             return Optional.empty();
         }
@@ -143,7 +145,7 @@ public final class WorkloadResults {
     }
 
     /** Returns one result for each workload and policy, with the time and the missed resources of a scan. */
-    public ScanReports reports(ScanReports scan) {
+    public ScanReports toReports(ScanReports scan) {
         SortedMap<Reference, Map<String, Result>> merged = new TreeMap<>(Reference.ORDER);
         results.keySet().stream()
                 .sorted(Reference.ORDER)
@@ -151,13 +153,14 @@ public final class WorkloadResults {
                         .values()
                         .forEach(result -> merge(merged, cronJobs.getOrDefault(each, each), result)));
         ScanReports reports = scan.withoutResults();
-        merged.forEach((workload, byPolicy) -> reports.add(object(workload), List.copyOf(byPolicy.values())));
+        merged.forEach(
+                (workload, byPolicy) -> reports.addResults(toPartialObject(workload), List.copyOf(byPolicy.values())));
         unlistedByNamespace.forEach((namespace, tallies) ->
                 tallies.forEach((tally, count) -> reports.addUnlisted(namespace, tally, count)));
         return reports;
     }
 
-    private ObjectNode object(Reference workload) {
+    private ObjectNode toPartialObject(Reference workload) {
         ObjectNode object =
                 Json.object().put("apiVersion", workload.apiVersion()).put("kind", workload.kind());
         ObjectNode metadata = object.putObject("metadata").put("name", workload.name());

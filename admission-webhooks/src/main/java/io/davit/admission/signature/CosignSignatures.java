@@ -36,12 +36,15 @@ public final class CosignSignatures {
     }
 
     /** Returns empty if one of the signers signed the digest, and otherwise the reason to reject it. */
-    public static Optional<String> failure(ImageRepository repository, String digest, List<Signer> signers)
-            throws RegistryException {
+    public static Optional<String> findVerificationError(
+            ImageRepository repository, String digest, List<Signer> signers) throws RegistryException {
         CosignSignatures search = new CosignSignatures(repository, digest, signers);
         boolean trusted = search.anyMatch(
-                        repository.manifest(digest.replace(':', '-') + ".sig").path("layers"), search::isTrustedLayer)
-                || search.anyMatch(repository.referrers(digest), search::isTrustedReferrer);
+                        repository
+                                .fetchManifest(digest.replace(':', '-') + ".sig")
+                                .path("layers"),
+                        search::isTrustedLayer)
+                || search.anyMatch(repository.fetchReferrers(digest), search::isTrustedReferrer);
         return trusted ? Optional.empty() : Optional.of(search.failure);
     }
 
@@ -78,13 +81,15 @@ public final class CosignSignatures {
 
     /** The descriptor's {@code artifactType} is unreliable: cosign omits the bundle's from the fallback tag. */
     private boolean isTrustedReferrer(JsonNode descriptor) throws RegistryException {
-        JsonNode manifest = isAttestation(descriptor) ? descriptor : repository.manifest(descriptor);
+        JsonNode manifest = isAttestation(descriptor) ? descriptor : repository.fetchManifest(descriptor);
         JsonNode layer = manifest.at("/layers/0");
         if (isAttestation(manifest) || !layer.path("mediaType").asString("").startsWith(BUNDLE_MEDIA_TYPE)) {
             return false;
         }
         byte[] bundle = download(layer);
-        return signers.stream().flatMap(each -> each.statement(bundle).stream()).anyMatch(this::signsDigest);
+        return signers.stream()
+                .flatMap(each -> each.verifiedStatement(bundle).stream())
+                .anyMatch(this::signsDigest);
     }
 
     /** Only avoids downloads, because annotations are not signed. */
@@ -107,7 +112,7 @@ public final class CosignSignatures {
 
     private byte[] download(JsonNode layer) throws RegistryException {
         failure = "it has no valid signature by a trusted signer";
-        return repository.blob(layer);
+        return repository.fetchBlob(layer);
     }
 
     static byte[] decode(JsonNode base64) {

@@ -47,7 +47,7 @@ public record KeySigner(PublicKey key) implements Signer {
     }
 
     @Override
-    public Optional<byte[]> statement(byte[] bundle) {
+    public Optional<byte[]> verifiedStatement(byte[] bundle) {
         JsonNode envelope = Json.mapper().readTree(bundle).path("dsseEnvelope");
         byte[] statement = CosignSignatures.decode(envelope.path("payload"));
         byte[] signed = ImmutableDsseEnvelope.builder()

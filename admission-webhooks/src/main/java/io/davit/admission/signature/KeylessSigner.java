@@ -122,7 +122,7 @@ public final class KeylessSigner implements Signer {
     }
 
     @Override
-    public Optional<byte[]> statement(byte[] json) {
+    public Optional<byte[]> verifiedStatement(byte[] json) {
         try {
             Bundle bundle = Bundle.from(new StringReader(new String(json, StandardCharsets.UTF_8)));
             Bundle.DsseEnvelope envelope = bundle.getDsseEnvelope().orElseThrow();

@@ -14,5 +14,5 @@ public sealed interface Signer permits KeySigner, KeylessSigner {
     boolean hasSigned(byte[] payload, byte[] signature, JsonNode annotations);
 
     /** Returns the in-toto statement in a Sigstore bundle, if this signer signed it. */
-    Optional<byte[]> statement(byte[] bundle);
+    Optional<byte[]> verifiedStatement(byte[] bundle);
 }

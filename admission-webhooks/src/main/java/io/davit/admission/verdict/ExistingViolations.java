@@ -28,7 +28,7 @@ record ExistingViolations(Validator validator, PolicyRequest request, ParamResol
                 .map(each -> each.action() == Action.Deny
                                 && (anyMessage || existing.contains(each))
                                 && (!each.message().endsWith(KnownObjects.OVER_BUDGET)
-                                        || Cleanup.isCleanupUpdate(request))
+                                        || CleanupUpdates.isCleanupUpdate(request))
                         ? new Violation(Action.Warn, each.message(), each.reason())
                         : each)
                 .toList();
@@ -38,7 +38,7 @@ record ExistingViolations(Validator validator, PolicyRequest request, ParamResol
         boolean allowed = validator.options().allowsExistingViolations();
         ObjectNode old = request.oldObject(request.requestVersion());
         if (old != null && request.operation().equals("UPDATE")) {
-            if (Cleanup.isCleanupUpdate(request)) {
+            if (CleanupUpdates.isCleanupUpdate(request)) {
                 return evaluate(RequestView.asNoOpUpdate(request, old));
             }
             return allowed ? evaluate(RequestView.asCreate(request, old)) : List.of();
@@ -56,7 +56,7 @@ record ExistingViolations(Validator validator, PolicyRequest request, ParamResol
                 || evaluate(owner.createRequest(request)).isEmpty()) {
             return List.of();
         }
-        return of(owner);
+        return ownerAndTemplateViolations(owner);
     }
 
     private static boolean checksWrites(ResourceRule rule, Owner owner) {
@@ -65,7 +65,7 @@ record ExistingViolations(Validator validator, PolicyRequest request, ParamResol
     }
 
     /** Returns the violations of an owner and of its template, under the name of the request's object, which messages may contain. */
-    List<Violation> of(Owner owner) {
+    List<Violation> ownerAndTemplateViolations(Owner owner) {
         ObjectNode renamed = owner.object().deepCopy();
         Meta.of(renamed)
                 .name(Meta.of(Objects.requireNonNull(request.object(request.requestVersion())))
@@ -78,7 +78,7 @@ record ExistingViolations(Validator validator, PolicyRequest request, ParamResol
     }
 
     private List<Violation> evaluate(PolicyRequest other) {
-        Validator.RawResult result = validator.evaluate(validator.subject(other), params);
+        Validator.RawResult result = validator.evaluate(validator.effectiveRequest(other), params);
         return result == null ? List.of() : result.violations();
     }
 }

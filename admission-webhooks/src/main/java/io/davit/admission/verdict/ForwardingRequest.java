@@ -33,8 +33,8 @@ abstract class ForwardingRequest implements PolicyRequest {
     }
 
     @Override
-    public List<MatchedVersion> equivalents() {
-        return request.equivalents();
+    public List<MatchedVersion> equivalentVersions() {
+        return request.equivalentVersions();
     }
 
     @Override

@@ -48,7 +48,7 @@ record ImageSignatures(ImageRule rule, ImageVerifier verifier) {
             return;
         }
         JsonNode field = spec.remove(FIELD);
-        rule(resource, field);
+        parseRule(resource, field);
         JsonNode match = spec.path("matchConstraints");
         if (match.has("resourceRules")
                 || spec.has("validations")
@@ -65,14 +65,14 @@ record ImageSignatures(ImageRule rule, ImageVerifier verifier) {
                                     .valueStream()
                                     .anyMatch(action -> action.asString("").equals(Action.Deny.name())));
         }
-        Meta.of(policy).annotation(PolicyObjects.VERIFY_IMAGES, Json.text(field));
+        Meta.of(policy).annotation(PolicyObjects.VERIFY_IMAGES_ANNOTATION, Json.text(field));
         spec.withArray("/matchConstraints/resourceRules").add(Json.parse("""
                 {"apiGroups": [""], "apiVersions": ["v1"], "operations": ["CREATE", "UPDATE"],
                  "resources": ["pods", "pods/ephemeralcontainers"]}"""));
         spec.putArray("variables")
                 .addObject()
                 .put("name", FAILURES_VARIABLE)
-                .put("expression", Json.quote(ImageVerifier.OFFLINE));
+                .put("expression", Json.quote(ImageVerifier.OFFLINE_MESSAGE));
         spec.putArray("validations")
                 .addObject()
                 .put("expression", "variables." + FAILURES_VARIABLE + " == ''")
@@ -82,18 +82,20 @@ record ImageSignatures(ImageRule rule, ImageVerifier verifier) {
 
     /** Returns null unless the policy was {@linkplain #expand expanded}. */
     static @Nullable ImageSignatures of(Manifest policy, ImageVerifier verifier) {
-        String field = Meta.of(policy.object()).annotations().get(PolicyObjects.VERIFY_IMAGES);
+        String field = Meta.of(policy.object()).annotations().get(PolicyObjects.VERIFY_IMAGES_ANNOTATION);
         if (field == null) {
             return null;
         }
         if (!policy.object().at("/spec/validations/0/expression").asString("").contains(FAILURES_VARIABLE)) {
             throw PolicyOptions.invalid(
-                    policy, PolicyObjects.VERIFY_IMAGES, "is reserved; use spec.verifyImages of a ValidatingPolicy");
+                    policy,
+                    PolicyObjects.VERIFY_IMAGES_ANNOTATION,
+                    "is reserved; use spec.verifyImages of a ValidatingPolicy");
         }
-        return new ImageSignatures(rule(policy, Json.parse(field)), verifier);
+        return new ImageSignatures(parseRule(policy, Json.parse(field)), verifier);
     }
 
-    private static ImageRule rule(Manifest policy, JsonNode field) {
+    private static ImageRule parseRule(Manifest policy, JsonNode field) {
         FieldErrors errors = new FieldErrors();
         ImageRule rule = new ImageRule(new Section(field, FieldPath.of("spec", FIELD), errors));
         if (!errors.isEmpty()) {
@@ -152,7 +154,7 @@ record ImageSignatures(ImageRule rule, ImageVerifier verifier) {
             @Override
             public @Nullable Object variable(String name) {
                 return switch (name) {
-                    case FAILURES_VARIABLE -> failures(results.obtain(), needsDigests);
+                    case FAILURES_VARIABLE -> describeFailures(results.obtain(), needsDigests);
                     case PINS_VARIABLE -> digestPatch(results.obtain());
                     default -> null;
                 };
@@ -160,7 +162,7 @@ record ImageSignatures(ImageRule rule, ImageVerifier verifier) {
         };
     }
 
-    private static String failures(Map<PodImage, Verification> results, boolean needsDigests) {
+    private static String describeFailures(Map<PodImage, Verification> results, boolean needsDigests) {
         Set<String> failures = new LinkedHashSet<>();
         results.forEach((each, result) -> {
             if (result instanceof Verification.Failed(String reason)) {

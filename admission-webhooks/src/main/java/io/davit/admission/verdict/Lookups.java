@@ -25,7 +25,7 @@ import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * The lookups that a policy declares in {@link PolicyObjects#LOOKUPS}, by variable name.
+ * The lookups that a policy declares in {@link PolicyObjects#LOOKUPS_ANNOTATION}, by variable name.
  *
  * <p>Each is added to the policy as a placeholder variable, so that the API server's own validation and type checking
  * apply to the policy. The placeholder is replaced after compilation.
@@ -39,7 +39,7 @@ record Lookups(Map<String, Lookup> byName) {
 
     /** @throws io.davit.admission.manifest.UnreadableManifestException if the annotation is invalid */
     static Lookups of(Manifest policy) {
-        String text = Meta.of(policy.object()).annotations().get(PolicyObjects.LOOKUPS);
+        String text = Meta.of(policy.object()).annotations().get(PolicyObjects.LOOKUPS_ANNOTATION);
         if (text == null) {
             return NONE;
         }
@@ -47,19 +47,19 @@ record Lookups(Map<String, Lookup> byName) {
         try {
             declared = YamlBody.read(text.getBytes(StandardCharsets.UTF_8)).root();
         } catch (YamlBody.InvalidYamlException e) {
-            throw PolicyOptions.invalid(policy, PolicyObjects.LOOKUPS, "is not valid YAML: " + e.message());
+            throw PolicyOptions.invalid(policy, PolicyObjects.LOOKUPS_ANNOTATION, "is not valid YAML: " + e.message());
         }
         FieldErrors errors = new FieldErrors();
         Section all = new Section(declared, FieldPath.of("lookups"), errors);
         Map<String, Lookup> lookups = new LinkedHashMap<>();
-        declared.propertyNames().forEach(name -> lookups.put(name, lookup(all.section(name))));
+        declared.propertyNames().forEach(name -> lookups.put(name, parseLookup(all.section(name))));
         if (!errors.isEmpty()) {
-            throw PolicyOptions.invalid(policy, PolicyObjects.LOOKUPS, "is invalid: " + errors.inOneLine());
+            throw PolicyOptions.invalid(policy, PolicyObjects.LOOKUPS_ANNOTATION, "is invalid: " + errors.inOneLine());
         }
         return new Lookups(lookups);
     }
 
-    private static Lookup lookup(Section section) {
+    private static Lookup parseLookup(Section section) {
         ObjectNode type = Json.object()
                 .put("apiVersion", section.requiredText("apiVersion"))
                 .put("kind", section.requiredText("kind"));
@@ -82,19 +82,19 @@ record Lookups(Map<String, Lookup> byName) {
         if (policy.get("spec") instanceof ObjectNode spec
                 && (!spec.hasNonNull("variables") || spec.get("variables").isArray())) {
             ArrayNode variables = spec.withArrayProperty("variables");
-            lookups.byName.keySet().forEach(name -> declare(name, variables, manifest));
+            lookups.byName.keySet().forEach(name -> declareVariable(name, variables, manifest));
         }
         return new Manifest(manifest.file(), manifest.line(), policy);
     }
 
-    private static void declare(String name, ArrayNode variables, Manifest policy) {
+    private static void declareVariable(String name, ArrayNode variables, Manifest policy) {
         ObjectNode placeholder = Json.object().put("name", name).put("expression", PLACEHOLDER);
         if (variables.valueStream().anyMatch(placeholder::equals)) {
             return;
         }
         if (variables.valueStream().anyMatch(each -> each.path("name").equals(placeholder.get("name")))) {
             throw PolicyOptions.invalid(
-                    policy, PolicyObjects.LOOKUPS, "declares " + name + ", which is also in spec.variables");
+                    policy, PolicyObjects.LOOKUPS_ANNOTATION, "declares " + name + ", which is also in spec.variables");
         }
         variables.insert(0, placeholder);
     }

@@ -50,7 +50,7 @@ public final class Mutator {
     }
 
     /** Returns the pod template to mutate, or null if the policy applies to the request's object itself, if at all. */
-    public @Nullable PodTemplate template(PolicyRequest request) {
+    public @Nullable PodTemplate podTemplate(PolicyRequest request) {
         for (Workload workload : options.workloads()) {
             PolicyRequest pod = workload.isMutable(request) ? workload.podCreateRequest(request) : null;
             if (pod != null && boundPolicy.policy().matchConstraints().match(request) == null) {

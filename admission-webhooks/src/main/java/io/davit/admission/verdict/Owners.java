@@ -23,7 +23,7 @@ public final class Owners {
     /** The user of a controller manager that does not use a service account for each controller. */
     private static final String CONTROLLER_MANAGER = "system:kube-controller-manager";
 
-    private static final Map<String, Controller> BY_OWNER_KIND = Map.of(
+    private static final Map<String, Controller> CONTROLLERS_BY_OWNER_KIND = Map.of(
             "CronJob", new Controller(Workload.CRONJOBS, "Job", "cronjob-controller"),
             "DaemonSet", new Controller(Workload.DAEMONSETS, "Pod", "daemon-set-controller"),
             "Deployment", new Controller(Workload.DEPLOYMENTS, "ReplicaSet", "deployment-controller"),
@@ -54,10 +54,10 @@ public final class Owners {
     /**
      * A stored workload.
      *
-     * @param current false for a pod's Deployment or CronJob whose pod spec is not that of the pod's ReplicaSet or Job. That
+     * @param hasCurrentPodSpec false for a pod's Deployment or CronJob whose pod spec is not that of the pod's ReplicaSet or Job. That
      *     is either an earlier revision, or has a forged owner reference.
      */
-    record Owner(Workload workload, ObjectNode object, boolean current) {
+    record Owner(Workload workload, ObjectNode object, boolean hasCurrentPodSpec) {
 
         MatchedVersion version() {
             return new MatchedVersion(workload.resource(), Manifest.kindOf(object));
@@ -74,7 +74,7 @@ public final class Owners {
         }
 
         private JsonNode podSpec() {
-            return object.at(workload.template()).path("spec");
+            return object.at(workload.templatePointer()).path("spec");
         }
     }
 
@@ -93,24 +93,26 @@ public final class Owners {
     }
 
     /** Returns the controller of the request's object, followed by its own. */
-    List<Owner> of(PolicyRequest request) {
+    List<Owner> ownerChain(PolicyRequest request) {
         ObjectNode object = Objects.requireNonNullElseGet(request.object(request.requestVersion()), Json::object);
         String user = request.userInfo().path("username").asString("");
-        Optional<Owner> parent = controller(object, request.namespace(), each -> !checksUser || each.matchesUser(user));
+        Optional<Owner> parent =
+                findController(object, request.namespace(), each -> !checksUser || each.matchesUser(user));
         if (parent.isEmpty()) {
             return List.of();
         }
         Owner direct = parent.get();
-        return controller(direct.object(), request.namespace(), any -> true)
+        return findController(direct.object(), request.namespace(), any -> true)
                 .map(top -> List.of(
                         direct,
                         new Owner(top.workload(), top.object(), top.podSpec().equals(direct.podSpec()))))
                 .orElse(List.of(direct));
     }
 
-    private Optional<Owner> controller(ObjectNode object, String namespace, Predicate<Controller> trusted) {
+    private Optional<Owner> findController(ObjectNode object, String namespace, Predicate<Controller> trusted) {
         for (JsonNode reference : object.at("/metadata/ownerReferences")) {
-            Controller controller = BY_OWNER_KIND.get(reference.path("kind").asString(""));
+            Controller controller =
+                    CONTROLLERS_BY_OWNER_KIND.get(reference.path("kind").asString(""));
             if (controller != null
                     && reference.path("controller").asBoolean(false)
                     && controller.createdKind().equals(object.path("kind").asString(""))

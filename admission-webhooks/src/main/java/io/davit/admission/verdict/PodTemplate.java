@@ -32,7 +32,7 @@ public final class PodTemplate {
     /** Returns a copy of the workload whose template has the changes that were made to {@link #pod()}. */
     public ObjectNode workloadWith(ObjectNode mutated) {
         ObjectNode copy = workload.deepCopy();
-        ObjectNode template = copy.withObject(resource.template());
+        ObjectNode template = copy.withObject(resource.templatePointer());
         ObjectNode changed = mutated.deepCopy();
         removeDefaults(changed.path("spec"), pod().path("spec"), template.path("spec"));
         template.set("spec", changed.get("spec"));

@@ -73,12 +73,12 @@ public record PolicyException(
                 spec.texts("namespaces"),
                 spec.texts("names"),
                 spec.texts("kinds"),
-                selector(spec, "namespaceSelector", manifest),
-                selector(spec, "objectSelector", manifest),
+                parseSelector(spec, "namespaceSelector", manifest),
+                parseSelector(spec, "objectSelector", manifest),
                 parseExpiry(spec));
         spec.requiredText("reason");
         spec.end();
-        exception.check(spec);
+        exception.validateSpec(spec);
         if (!errors.isEmpty()) {
             throw manifest.rejection(errors.inOneLine());
         }
@@ -86,7 +86,7 @@ public record PolicyException(
     }
 
     /** Rejects unknown fields, because a misspelled selector would match everything. */
-    private static @Nullable LabelSelector selector(Section spec, String field, Manifest manifest) {
+    private static @Nullable LabelSelector parseSelector(Section spec, String field, Manifest manifest) {
         if (!spec.has(field)) {
             return null;
         }
@@ -126,7 +126,7 @@ public record PolicyException(
         }
     }
 
-    private void check(Section spec) {
+    private void validateSpec(Section spec) {
         FieldErrors errors = spec.errors();
         Names.dns1123Label(name).forEach(reason -> errors.invalid(FieldPath.of("metadata", "name"), name, reason));
         if (policies.isEmpty()) {
@@ -161,8 +161,8 @@ public record PolicyException(
         return coversNamespace(request, now)
                 && (kinds.isEmpty()
                         || kinds.contains(request.requestVersion().kind().kind()))
-                && (names.isEmpty() || matchesName(name(request)))
-                && (objectSelector == null || objectSelector.matches(labels(request)));
+                && (names.isEmpty() || matchesName(objectName(request)))
+                && (objectSelector == null || objectSelector.matches(objectLabels(request)));
     }
 
     boolean coversNamespace(PolicyRequest request, Instant now) {
@@ -183,7 +183,7 @@ public record PolicyException(
      * object. Its {@code generateName} then stands for a name that only a prefix can match. Nor has a request to delete a
      * collection, which is reviewed for each object.
      */
-    private static String name(PolicyRequest request) {
+    private static String objectName(PolicyRequest request) {
         ObjectNode object = request.operation().equals("DELETE")
                 ? request.oldObject(request.requestVersion())
                 : request.object(request.requestVersion());
@@ -195,7 +195,7 @@ public record PolicyException(
     }
 
     /** Returns the stored labels only for a deletion, so that an update that removes a label is not exempt. */
-    private static Map<String, String> labels(PolicyRequest request) {
+    private static Map<String, String> objectLabels(PolicyRequest request) {
         Map<String, String> labels = request.labels();
         return labels != null ? labels : Objects.requireNonNullElse(request.oldLabels(), Map.of());
     }
@@ -207,7 +207,7 @@ public record PolicyException(
      *
      * @throws UnreadableManifestException if the exception has a label selector
      */
-    public String condition() {
+    public String toMatchCondition() {
         if (namespaceSelector != null || objectSelector != null) {
             throw new UnreadableManifestException(
                     KIND.kind() + " " + name,

@@ -20,7 +20,8 @@ public final class PolicyExport {
      * @throws io.davit.admission.manifest.UnreadableManifestException if a binding refers to a Java policy, or a policy
      *     has an annotation that only Davit evaluates
      */
-    public static List<ObjectNode> of(List<Manifest> manifests, Collection<? extends JavaPolicy> java, Clock clock) {
+    public static List<ObjectNode> export(
+            List<Manifest> manifests, Collection<? extends JavaPolicy> java, Clock clock) {
         List<PolicyException> exceptions = manifests.stream()
                 .filter(each -> each.kind().equals(PolicyException.KIND))
                 .map(PolicyException::of)
@@ -34,7 +35,7 @@ public final class PolicyExport {
                 throw new UnreadableManifestException(
                         bound, "is written in Java, so only the webhook service can evaluate it");
             }
-            if (PolicyObjects.isKind(object, PolicyObjects.MUTATING)
+            if (PolicyObjects.isKind(object, PolicyObjects.MUTATING_KIND)
                     && exceptions.stream()
                             .anyMatch(exception -> exception
                                     .policies()
@@ -52,7 +53,7 @@ public final class PolicyExport {
                         .forEach(exception -> object.withArray("/spec/matchConditions")
                                 .addObject()
                                 .put("name", "exception.davit.io/" + exception.name())
-                                .put("expression", exception.condition()));
+                                .put("expression", exception.toMatchCondition()));
             }
             if (!each.kind().equals(PolicyException.KIND)) {
                 objects.add(object);

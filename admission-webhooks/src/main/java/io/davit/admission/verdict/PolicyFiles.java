@@ -36,7 +36,7 @@ public final class PolicyFiles {
                 .map(PolicyFiles::validate)
                 .toList();
         Set<String> titles = all.stream().map(Manifest::title).collect(Collectors.toCollection(HashSet::new));
-        java.forEach(each -> titles.add(PolicyObjects.VALIDATING + " " + each.name()));
+        java.forEach(each -> titles.add(PolicyObjects.VALIDATING_KIND + " " + each.name()));
         all.forEach(each -> referencedPolicies(each, titles).stream()
                 .filter(policy -> !titles.contains(policy))
                 .findFirst()
@@ -95,13 +95,13 @@ public final class PolicyFiles {
     private static List<String> referencedPolicies(Manifest manifest, Set<String> titles) {
         if (manifest.kind().equals(PolicyException.KIND)) {
             return PolicyException.of(manifest).policies().stream()
-                    .map(name -> (titles.contains(PolicyObjects.MUTATING + " " + name)
-                                    ? PolicyObjects.MUTATING
-                                    : PolicyObjects.VALIDATING)
+                    .map(name -> (titles.contains(PolicyObjects.MUTATING_KIND + " " + name)
+                                    ? PolicyObjects.MUTATING_KIND
+                                    : PolicyObjects.VALIDATING_KIND)
                             + " " + name)
                     .toList();
         }
-        return Stream.of(PolicyObjects.VALIDATING, PolicyObjects.MUTATING)
+        return Stream.of(PolicyObjects.VALIDATING_KIND, PolicyObjects.MUTATING_KIND)
                 .filter(kind -> PolicyObjects.isKind(manifest.object(), kind + PolicyObjects.BINDING))
                 .map(kind ->
                         kind + " " + manifest.object().at("/spec/policyName").asString(""))

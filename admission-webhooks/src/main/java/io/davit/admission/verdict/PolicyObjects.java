@@ -15,24 +15,24 @@ import tools.jackson.databind.node.ObjectNode;
 /** Identifies policies and bindings, and generates missing bindings. */
 public final class PolicyObjects {
 
-    public static final String VALIDATING = "ValidatingAdmissionPolicy";
-    public static final String MUTATING = "MutatingAdmissionPolicy";
+    public static final String VALIDATING_KIND = "ValidatingAdmissionPolicy";
+    public static final String MUTATING_KIND = "MutatingAdmissionPolicy";
     public static final String BINDING = "Binding";
 
     /**
      * The annotation that applies a policy for pods to pod templates: {@code true}, or a comma-separated list
      * of resources such as {@code deployments,cronjobs}.
      */
-    public static final String POD_TEMPLATES = "davit.io/pod-templates";
+    public static final String POD_TEMPLATES_ANNOTATION = "davit.io/pod-templates";
 
     /** The annotation that, if {@code true}, admits an update whose violations the old object already had. With {@code any}, their messages may differ. */
-    public static final String ALLOW_EXISTING_VIOLATIONS = "davit.io/allow-existing-violations";
+    public static final String ALLOW_EXISTING_VIOLATIONS_ANNOTATION = "davit.io/allow-existing-violations";
 
     /** The annotation that maps variable names to the {@code apiVersion}, {@code kind} and {@code namespace} to read. */
-    public static final String LOOKUPS = "davit.io/lookups";
+    public static final String LOOKUPS_ANNOTATION = "davit.io/lookups";
 
     /** The internal annotation that holds {@code spec.verifyImages} of a ValidatingPolicy once it is expanded. */
-    static final String VERIFY_IMAGES = "davit.io/verify-images";
+    static final String VERIFY_IMAGES_ANNOTATION = "davit.io/verify-images";
 
     private static final String GROUP = "admissionregistration.k8s.io";
 
@@ -41,12 +41,12 @@ public final class PolicyObjects {
     /** Returns whether the kind is a policy or a binding. */
     public static boolean isPolicyOrBinding(GroupVersionKind kind) {
         return kind.group().equals(GROUP)
-                && (kind.kind().startsWith(VALIDATING) || kind.kind().startsWith(MUTATING));
+                && (kind.kind().startsWith(VALIDATING_KIND) || kind.kind().startsWith(MUTATING_KIND));
     }
 
     /** Returns whether an object is a validating or mutating policy. */
     public static boolean isPolicy(ObjectNode object) {
-        return isKind(object, VALIDATING) || isKind(object, MUTATING);
+        return isKind(object, VALIDATING_KIND) || isKind(object, MUTATING_KIND);
     }
 
     public static boolean isKind(ObjectNode object, String kind) {
@@ -64,7 +64,7 @@ public final class PolicyObjects {
         ObjectNode binding = Json.object().put("apiVersion", GROUP + "/v1").put("kind", kind + BINDING);
         binding.putObject("metadata").put("name", policy);
         ObjectNode spec = binding.putObject("spec").put("policyName", policy);
-        if (kind.equals(VALIDATING)) {
+        if (kind.equals(VALIDATING_KIND)) {
             spec.putArray("validationActions").add(action.name());
         }
         return binding;
@@ -79,7 +79,7 @@ public final class PolicyObjects {
     /** Returns a binding for each unbound policy. */
     public static List<Manifest> missingBindings(Collection<Manifest> manifests, Action action) {
         List<Manifest> missing = new ArrayList<>();
-        for (String kind : List.of(VALIDATING, MUTATING)) {
+        for (String kind : List.of(VALIDATING_KIND, MUTATING_KIND)) {
             Set<String> bound = manifests.stream()
                     .map(Manifest::object)
                     .filter(each -> isKind(each, kind + BINDING))

@@ -32,17 +32,19 @@ record PolicyOptions(
     /** @throws io.davit.admission.manifest.UnreadableManifestException if an annotation is invalid */
     static PolicyOptions of(Manifest policy, ImageVerifier verifier) {
         Map<String, String> annotations = Meta.of(policy.object()).annotations();
-        String existing = annotations.getOrDefault(PolicyObjects.ALLOW_EXISTING_VIOLATIONS, "false");
+        String existing = annotations.getOrDefault(PolicyObjects.ALLOW_EXISTING_VIOLATIONS_ANNOTATION, "false");
         if (!List.of("true", "false", "any").contains(existing)) {
             throw invalid(
                     policy,
-                    PolicyObjects.ALLOW_EXISTING_VIOLATIONS,
+                    PolicyObjects.ALLOW_EXISTING_VIOLATIONS_ANNOTATION,
                     "must be true, false or any, not '" + existing + "'");
         }
-        if (!existing.equals("false") && PolicyObjects.isKind(policy.object(), PolicyObjects.MUTATING)) {
-            throw invalid(policy, PolicyObjects.ALLOW_EXISTING_VIOLATIONS, "is only for validating policies");
+        if (!existing.equals("false") && PolicyObjects.isKind(policy.object(), PolicyObjects.MUTATING_KIND)) {
+            throw invalid(
+                    policy, PolicyObjects.ALLOW_EXISTING_VIOLATIONS_ANNOTATION, "is only for validating policies");
         }
-        List<Workload> workloads = workloads(policy, annotations.getOrDefault(PolicyObjects.POD_TEMPLATES, "false"));
+        List<Workload> workloads =
+                parseWorkloads(policy, annotations.getOrDefault(PolicyObjects.POD_TEMPLATES_ANNOTATION, "false"));
         return new PolicyOptions(
                 workloads,
                 !existing.equals("false"),
@@ -62,13 +64,13 @@ record PolicyOptions(
             throw policy.rejection("spec.verifyImages " + reason);
         }
         if (!options.workloads.isEmpty()) {
-            throw invalid(policy, PolicyObjects.POD_TEMPLATES, reason);
+            throw invalid(policy, PolicyObjects.POD_TEMPLATES_ANNOTATION, reason);
         }
         if (options.allowsExistingViolations) {
-            throw invalid(policy, PolicyObjects.ALLOW_EXISTING_VIOLATIONS, reason);
+            throw invalid(policy, PolicyObjects.ALLOW_EXISTING_VIOLATIONS_ANNOTATION, reason);
         }
         if (!options.lookups.byName().isEmpty()) {
-            throw invalid(policy, PolicyObjects.LOOKUPS, reason);
+            throw invalid(policy, PolicyObjects.LOOKUPS_ANNOTATION, reason);
         }
     }
 
@@ -95,26 +97,26 @@ record PolicyOptions(
                 original.objectSelector());
     }
 
-    private static List<Workload> workloads(Manifest policy, String value) {
+    private static List<Workload> parseWorkloads(Manifest policy, String value) {
         return switch (value) {
             case "false" -> List.of();
             case "true" -> List.of(Workload.values());
             default ->
                 Stream.of(value.split(",", -1))
-                        .map(each -> workload(policy, each.strip()))
+                        .map(each -> parseWorkload(policy, each.strip()))
                         .distinct()
                         .toList();
         };
     }
 
-    private static Workload workload(Manifest policy, String resource) {
+    private static Workload parseWorkload(Manifest policy, String resource) {
         List<String> names = Stream.of(Workload.values())
                 .map(each -> each.resource().resource())
                 .toList();
         if (!names.contains(resource)) {
             throw invalid(
                     policy,
-                    PolicyObjects.POD_TEMPLATES,
+                    PolicyObjects.POD_TEMPLATES_ANNOTATION,
                     "must be true, false or a comma-separated subset of " + names + ", but has '" + resource + "'");
         }
         return Workload.values()[names.indexOf(resource)];

@@ -15,8 +15,8 @@ import tools.jackson.databind.node.ObjectNode;
  */
 public final class PolicyResources {
 
-    public static final GroupVersionKind VALIDATING = new GroupVersionKind("davit.io", "v1", "ValidatingPolicy");
-    public static final GroupVersionKind MUTATING = new GroupVersionKind("davit.io", "v1", "MutatingPolicy");
+    public static final GroupVersionKind VALIDATING_KIND = new GroupVersionKind("davit.io", "v1", "ValidatingPolicy");
+    public static final GroupVersionKind MUTATING_KIND = new GroupVersionKind("davit.io", "v1", "MutatingPolicy");
 
     private PolicyResources() {}
 
@@ -35,11 +35,11 @@ public final class PolicyResources {
     }
 
     private static Stream<Manifest> expand(Manifest resource, Action action) {
-        boolean validates = resource.kind().equals(VALIDATING);
-        if (!validates && !resource.kind().equals(MUTATING)) {
+        boolean validates = resource.kind().equals(VALIDATING_KIND);
+        if (!validates && !resource.kind().equals(MUTATING_KIND)) {
             return Stream.of(resource);
         }
-        String kind = validates ? PolicyObjects.VALIDATING : PolicyObjects.MUTATING;
+        String kind = validates ? PolicyObjects.VALIDATING_KIND : PolicyObjects.MUTATING_KIND;
         ObjectNode binding =
                 PolicyObjects.binding(kind, Meta.of(resource.object()).name(), action);
         ObjectNode policy = Json.object().setAll(resource.object().deepCopy());

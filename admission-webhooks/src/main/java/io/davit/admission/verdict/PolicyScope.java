@@ -15,15 +15,15 @@ import java.util.stream.Stream;
  * Describes the requests to which one binding of a policy applies.
  *
  * @param templates the workloads to whose pod templates it also applies
- * @param conditions the expressions of the match conditions
+ * @param matchConditions the expressions of the match conditions
  * @param canReject whether it can reject a request
- * @param rejectsOnError whether it rejects a request for which a match condition fails, unless that is exempt or a {@link Cleanup}
+ * @param rejectsOnError whether it rejects a request for which a match condition fails, unless that is exempt or a {@link CleanupUpdates}
  */
 public record PolicyScope(
-        MatchConstraints policy,
-        MatchConstraints binding,
+        MatchConstraints policyConstraints,
+        MatchConstraints bindingConstraints,
         List<Template> templates,
-        List<String> conditions,
+        List<String> matchConditions,
         List<PolicyException> exceptions,
         boolean canReject,
         boolean rejectsOnError) {
@@ -50,7 +50,7 @@ public record PolicyScope(
     static Stream<PolicyScope> of(BoundPolicy<?> bound, PolicyOptions options, List<PolicyException> exceptions) {
         Policy policy = bound.policy();
         List<Template> templates = options.workloads().stream()
-                .map(each -> new Template(each.rule(), each.template().toString()))
+                .map(each -> new Template(each.rule(), each.templatePointer().toString()))
                 .toList();
         List<String> conditions = policy.matchConditions().stream()
                 .map(each -> each instanceof PolicyExpression.Compiled compiled ? compiled.text() : "true")
@@ -75,7 +75,8 @@ public record PolicyScope(
 
     /** Returns the rules of the policy and of its templates. */
     public List<ResourceRule> rules() {
-        return Stream.concat(policy.rules().stream(), templates.stream().map(Template::rule))
+        return Stream.concat(
+                        policyConstraints.rules().stream(), templates.stream().map(Template::rule))
                 .toList();
     }
 
@@ -94,6 +95,7 @@ public record PolicyScope(
     }
 
     private Stream<Requirement> namespaceRequirements() {
-        return Stream.of(policy, binding).flatMap(each -> each.namespaceSelector().requirements().stream());
+        return Stream.of(policyConstraints, bindingConstraints)
+                .flatMap(each -> each.namespaceSelector().requirements().stream());
     }
 }

@@ -68,11 +68,11 @@ public final class PolicySet {
                 .map(Manifest::object)
                 .toList();
         List<BoundPolicy<ValidatingPolicy>> inCel =
-                bindPolicies(objects, PolicyObjects.VALIDATING, ValidatingPolicy::of);
-        Map<String, PolicyOptions> options = options(manifests, PolicyObjects.VALIDATING, images);
+                bindPolicies(objects, PolicyObjects.VALIDATING_KIND, ValidatingPolicy::of);
+        Map<String, PolicyOptions> options = parseOptions(manifests, PolicyObjects.VALIDATING_KIND, images);
         inCel.forEach(each -> validators.add(Validator.CelValidator.of(
                 each, options.getOrDefault(each.policy().name(), PolicyOptions.NONE))));
-        Map<String, List<PolicyBinding>> bindings = bindings(objects, PolicyObjects.VALIDATING);
+        Map<String, List<PolicyBinding>> bindings = bindings(objects, PolicyObjects.VALIDATING_KIND);
         // A CEL policy overrides a Java policy of the same name.
         inCel.forEach(each -> bindings.remove(each.policy().name()));
         for (JavaPolicy each : java) {
@@ -82,8 +82,8 @@ public final class PolicySet {
             }
         }
         validators.sort(Comparator.comparing(Validator::name));
-        Map<String, PolicyOptions> ofMutators = options(manifests, PolicyObjects.MUTATING, images);
-        mutators = bindPolicies(objects, PolicyObjects.MUTATING, MutatingPolicy::of).stream()
+        Map<String, PolicyOptions> ofMutators = parseOptions(manifests, PolicyObjects.MUTATING_KIND, images);
+        mutators = bindPolicies(objects, PolicyObjects.MUTATING_KIND, MutatingPolicy::of).stream()
                 .map(each ->
                         new Mutator(each, ofMutators.getOrDefault(each.policy().name(), PolicyOptions.NONE)))
                 .collect(Collectors.toCollection(ArrayList::new));
@@ -99,7 +99,7 @@ public final class PolicySet {
                         .forEach(policy -> exceptions
                                 .computeIfAbsent(policy, any -> new ArrayList<>())
                                 .add(exception)));
-        objects.forEach(each -> ScaleGap.of(each)
+        objects.forEach(each -> ScaleSubresourceCheck.findWarning(each)
                 .ifPresent(warning -> warnings.put(Meta.of(each).name(), warning)));
         this.suppliedObjects = KnownObjects.of(objects);
         this.clock = clock;
@@ -141,7 +141,7 @@ public final class PolicySet {
     }
 
     /** Validates the annotations of the policies of a kind, and returns them by policy name. */
-    private static Map<String, PolicyOptions> options(
+    private static Map<String, PolicyOptions> parseOptions(
             Collection<Manifest> manifests, String kind, ImageVerifier images) {
         Map<String, PolicyOptions> options = new HashMap<>();
         for (Manifest each : manifests) {
@@ -182,15 +182,15 @@ public final class PolicySet {
     public List<Result> validate(
             PolicyRequest request, KnownObjects knownObjects, Predicate<MatchConstraints> selected) {
         int evictions = knownObjects.evictions();
-        ParamResolver params = params(knownObjects);
+        ParamResolver params = paramResolver(knownObjects);
         List<Result> results = new ArrayList<>();
-        for (Validator validator :
-                validatorsByResource.of(request.requestVersion().resource().groupResource())) {
+        for (Validator validator : validatorsByResource.candidatesFor(
+                request.requestVersion().resource().groupResource())) {
             if (!selected.test(validator.constraints())) {
                 continue;
             }
             long startTime = System.nanoTime();
-            PolicyRequest subject = validator.subject(request);
+            PolicyRequest subject = validator.effectiveRequest(request);
             Validator.RawResult rawResult = validator.evaluate(subject, params);
             if (rawResult != null) {
                 List<Result.Violation> violations = rawResult.violations();
@@ -202,7 +202,9 @@ public final class PolicySet {
                             validator.name(),
                             request,
                             subject,
-                            owner -> owner.current() || existing.of(owner).containsAll(rawResult.violations()));
+                            owner -> owner.hasCurrentPodSpec()
+                                    || existing.ownerAndTemplateViolations(owner)
+                                            .containsAll(rawResult.violations()));
                 }
                 results.add(new Result(
                         validator.name(),
@@ -220,7 +222,7 @@ public final class PolicySet {
      * exempt if its workload or its pods are, and an object is exempt if one of its {@link Owners} is.
      */
     public String findException(String policy, PolicyRequest request, PolicyRequest subject) {
-        return findException(policy, request, subject, Owners.Owner::current);
+        return findException(policy, request, subject, Owners.Owner::hasCurrentPodSpec);
     }
 
     private String findException(
@@ -264,10 +266,10 @@ public final class PolicySet {
 
     /** Returns the mutating policies that may match a resource, in invocation order. */
     public List<Mutator> mutators(GroupResource resource) {
-        return mutatorsByResource.of(resource);
+        return mutatorsByResource.candidatesFor(resource);
     }
 
-    public ParamResolver params(KnownObjects knownObjects) {
+    public ParamResolver paramResolver(KnownObjects knownObjects) {
         return new ParamResolver(suppliedObjects, knownObjects);
     }
 

@@ -46,8 +46,8 @@ final class RequestView extends ForwardingRequest {
     }
 
     @Override
-    public List<MatchedVersion> equivalents() {
-        return requestVersion.equals(super.requestVersion()) ? super.equivalents() : List.of();
+    public List<MatchedVersion> equivalentVersions() {
+        return requestVersion.equals(super.requestVersion()) ? super.equivalentVersions() : List.of();
     }
 
     @Override

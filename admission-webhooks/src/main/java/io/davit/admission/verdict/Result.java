@@ -8,14 +8,14 @@ import java.util.Map;
  * The result of evaluating one policy against a matching request.
  *
  * @param violations empty if the request passes
- * @param exception the name of the exception that exempts the violations or skips the mutation; empty if there is none
+ * @param exceptionName the name of the exception that exempts the violations or skips the mutation; empty if there is none
  * @param annotations the policy's audit annotations, by key
  * @param durationNanos the evaluation time
  */
 public record Result(
         String policy,
         List<Violation> violations,
-        String exception,
+        String exceptionName,
         Map<String, String> annotations,
         long durationNanos) {
 
@@ -33,12 +33,12 @@ public record Result(
 
     /** Returns the violations that are not exempt. */
     public List<Violation> nonExemptViolations() {
-        return exception.isEmpty() ? violations : List.of();
+        return exceptionName.isEmpty() ? violations : List.of();
     }
 
     /** Returns the strictest resulting action. */
     public Outcome outcome() {
-        if (!exception.isEmpty()) {
+        if (!exceptionName.isEmpty()) {
             return Outcome.EXCEPTED;
         }
         if (violations.isEmpty()) {

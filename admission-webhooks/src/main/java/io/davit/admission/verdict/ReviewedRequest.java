@@ -143,7 +143,7 @@ public final class ReviewedRequest implements PolicyRequest {
             return List.of();
         }
         if (reviewed.owners == null) {
-            reviewed.owners = reviewed.ownerSource.of(reviewed);
+            reviewed.owners = reviewed.ownerSource.ownerChain(reviewed);
         }
         return reviewed.owners;
     }
@@ -175,7 +175,7 @@ public final class ReviewedRequest implements PolicyRequest {
     }
 
     @Override
-    public List<MatchedVersion> equivalents() {
+    public List<MatchedVersion> equivalentVersions() {
         return sentVersion.equals(requestVersion) ? List.of() : List.of(sentVersion);
     }
 

@@ -39,7 +39,7 @@ sealed interface Validator {
      * Returns the request that the policy evaluates: a pod's creation if it checks the request's pod template and does
      * not match the workload itself, and otherwise the request.
      */
-    default PolicyRequest subject(PolicyRequest request) {
+    default PolicyRequest effectiveRequest(PolicyRequest request) {
         return request;
     }
 
@@ -68,7 +68,7 @@ sealed interface Validator {
         }
 
         @Override
-        public PolicyRequest subject(PolicyRequest request) {
+        public PolicyRequest effectiveRequest(PolicyRequest request) {
             for (int i = 0; i < options.workloads().size(); i++) {
                 PolicyRequest pod = options.workloads().get(i).podCreateRequest(request);
                 if (pod != null) {

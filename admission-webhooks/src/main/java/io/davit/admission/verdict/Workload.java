@@ -33,19 +33,19 @@ enum Workload {
             new MatchedVersion(new GroupVersionResource("", "v1", "pods"), new GroupVersionKind("", "v1", "Pod"));
 
     private final GroupVersionResource resource;
-    private final JsonPointer template;
+    private final JsonPointer templatePointer;
 
     Workload(String group, String template) {
         this.resource = new GroupVersionResource(group, "v1", name().toLowerCase(Locale.ROOT));
-        this.template = JsonPointer.compile(template);
+        this.templatePointer = JsonPointer.compile(template);
     }
 
     GroupVersionResource resource() {
         return resource;
     }
 
-    JsonPointer template() {
-        return template;
+    JsonPointer templatePointer() {
+        return templatePointer;
     }
 
     /**
@@ -90,19 +90,19 @@ enum Workload {
         ObjectNode workload = request.object(request.requestVersion());
         ObjectNode old = request.oldObject(request.requestVersion());
         if (workload == null
-                || !(workload.at(template) instanceof ObjectNode written)
-                || (old != null && written.equals(old.at(template)))) {
+                || !(workload.at(templatePointer) instanceof ObjectNode written)
+                || (old != null && written.equals(old.at(templatePointer)))) {
             return null;
         }
-        return new RequestView(request, POD, pod(workload, written), null);
+        return new RequestView(request, POD, podFromTemplate(workload, written), null);
     }
 
-    private static ObjectNode pod(ObjectNode workload, ObjectNode template) {
+    private static ObjectNode podFromTemplate(ObjectNode workload, ObjectNode template) {
         ObjectNode pod = Json.object().put("apiVersion", "v1").put("kind", "Pod");
         ObjectNode metadata = pod.putObject("metadata");
-        copy(template.path("metadata"), metadata, "labels", "annotations", "finalizers");
-        copy(workload.path("metadata"), metadata, "name", "generateName", "namespace");
-        copy(template, pod, "spec");
+        copyFields(template.path("metadata"), metadata, "labels", "annotations", "finalizers");
+        copyFields(workload.path("metadata"), metadata, "name", "generateName", "namespace");
+        copyFields(template, pod, "spec");
         try {
             return CheckableKind.of(POD.kind()).orElseThrow().withDefaults(pod);
         } catch (ApiException e) {
@@ -111,7 +111,7 @@ enum Workload {
         }
     }
 
-    private static void copy(JsonNode from, ObjectNode to, String... fields) {
+    private static void copyFields(JsonNode from, ObjectNode to, String... fields) {
         for (String field : fields) {
             if (from.hasNonNull(field)) {
                 to.set(field, from.get(field));

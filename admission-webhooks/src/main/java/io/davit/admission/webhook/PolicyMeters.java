@@ -26,7 +26,7 @@ final class PolicyMeters {
         this.registry = registry;
     }
 
-    void add(Result result, Result.Outcome outcome) {
+    void recordEvaluation(Result result, Result.Outcome outcome) {
         timers.computeIfAbsent(new Series(result.policy(), outcome), this::timer)
                 .record(result.durationNanos(), TimeUnit.NANOSECONDS);
     }

@@ -30,7 +30,7 @@ public final class PolicyWebhook implements ReviewEndpoint {
     private final ActivePolicies policies;
     private final Lookups lookups;
     private final FailurePolicy failurePolicy;
-    private final BiConsumer<ReviewedRequest, Result> violations;
+    private final BiConsumer<ReviewedRequest, Result> violationListener;
     private final PolicyMeters meters;
 
     /** The phases of admission, in order. */
@@ -60,19 +60,19 @@ public final class PolicyWebhook implements ReviewEndpoint {
             MutatingPolicyChain.Types types,
             Owners owners) {}
 
-    /** @param violations called for each policy that denies or audits a request */
+    /** @param violationListener called for each policy that denies or audits a request */
     public PolicyWebhook(
             Phase phase,
             ActivePolicies policies,
             Lookups lookups,
             FailurePolicy failurePolicy,
-            BiConsumer<ReviewedRequest, Result> violations,
+            BiConsumer<ReviewedRequest, Result> violationListener,
             MeterRegistry registry) {
         this.phase = phase;
         this.policies = policies;
         this.lookups = lookups;
         this.failurePolicy = failurePolicy;
-        this.violations = violations;
+        this.violationListener = violationListener;
         this.meters = new PolicyMeters(registry);
     }
 
@@ -108,8 +108,8 @@ public final class PolicyWebhook implements ReviewEndpoint {
                 ? policies.get().mutatingScopes(this::invokes)
                 : policies.get().validatingScopes();
         return isReinvoked()
-                ? WebhookRules.of("reinvoked-", scopes, true, FailurePolicy.Ignore)
-                : WebhookRules.of("", scopes, mutates(), failurePolicy);
+                ? WebhookRules.buildWebhooks("reinvoked-", scopes, true, FailurePolicy.Ignore)
+                : WebhookRules.buildWebhooks("", scopes, mutates(), failurePolicy);
     }
 
     @Override
@@ -130,7 +130,7 @@ public final class PolicyWebhook implements ReviewEndpoint {
 
     @Override
     public AdmissionReviews.Answer answer(byte[] review) {
-        ObjectNode admissionRequest = ReviewResponse.request(review);
+        ObjectNode admissionRequest = ReviewResponse.parseRequest(review);
         ReviewedRequest request = new ReviewedRequest(admissionRequest, lookups.namespaces(), lookups.authorizers());
         request.inheritFrom(lookups.owners());
         ObjectNode before = request.object(request.sentVersion());
@@ -139,18 +139,18 @@ public final class PolicyWebhook implements ReviewEndpoint {
         try {
             for (Result result : evaluate(request)) {
                 Result.Outcome outcome = result.outcome();
-                meters.add(result, outcome);
+                meters.recordEvaluation(result, outcome);
                 if (outcome == Result.Outcome.DENY || result.isAudited()) {
-                    violations.accept(request, result);
+                    violationListener.accept(request, result);
                 }
-                response.add(result);
+                response.addResult(result);
             }
         } catch (ApiException e) {
             response.reject(e.reason(), e.message());
         }
         ObjectNode after = request.object(request.sentVersion());
         if (mutates() && before != null && after != null) {
-            response.patch(JsonPatchDiff.between(before, after));
+            response.setPatch(JsonPatchDiff.between(before, after));
         }
         return response.build();
     }

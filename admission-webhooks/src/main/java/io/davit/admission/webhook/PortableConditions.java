@@ -53,12 +53,12 @@ final class PortableConditions {
     private PortableConditions() {}
 
     /** Returns an expression that is true if the conditions hold, and fails only for a request that the policy would reject. */
-    static String of(PolicyScope scope) {
-        if (!scope.conditions().stream().allMatch(PortableConditions::isPortable)) {
+    static String toExpression(PolicyScope scope) {
+        if (!scope.matchConditions().stream().allMatch(PortableConditions::isPortable)) {
             return TRUE;
         }
-        String conditions = and(scope.conditions().stream().map(each -> "(" + each + ")"));
-        if (BUILT_IN_CONDITIONS.containsAll(scope.conditions())) {
+        String conditions = and(scope.matchConditions().stream().map(each -> "(" + each + ")"));
+        if (BUILT_IN_CONDITIONS.containsAll(scope.matchConditions())) {
             return conditions;
         }
         String mayBeExempt = or(scope.exceptions().stream()

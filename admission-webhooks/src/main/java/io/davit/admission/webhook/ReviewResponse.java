@@ -38,7 +38,7 @@ final class ReviewResponse {
     /**
      * @throws MalformedReviewException if the body is not an AdmissionReview
      */
-    static ObjectNode request(byte[] body) {
+    static ObjectNode parseRequest(byte[] body) {
         JsonNode review;
         try {
             review = Json.mapper().readTree(body);
@@ -57,7 +57,7 @@ final class ReviewResponse {
         return (ObjectNode) review.get("request");
     }
 
-    void add(Result result) {
+    void addResult(Result result) {
         for (Result.Violation violation : result.nonExemptViolations()) {
             String message = violation.message() + " (" + result.policy() + ")";
             switch (violation.action()) {
@@ -67,8 +67,8 @@ final class ReviewResponse {
                     auditEntries.addObject().put("policy", result.policy()).put("message", violation.message());
             }
         }
-        if (!result.exception().isEmpty()) {
-            exceptions.add(result.policy() + "=" + result.exception());
+        if (!result.exceptionName().isEmpty()) {
+            exceptions.add(result.policy() + "=" + result.exceptionName());
         }
         // The API server prefixes each key with the webhook's name and a slash, and rejects a second slash.
         result.annotations().forEach((key, value) -> annotate(key.replace('/', '.'), value));
@@ -82,7 +82,7 @@ final class ReviewResponse {
         rejections.add(message);
     }
 
-    void patch(ArrayNode operations) {
+    void setPatch(ArrayNode operations) {
         if (rejections.isEmpty() && !operations.isEmpty()) {
             response.put("patchType", "JSONPatch")
                     .put("patch", Base64.getEncoder().encodeToString(Json.bytes(operations)));

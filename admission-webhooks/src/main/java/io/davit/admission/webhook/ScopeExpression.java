@@ -46,38 +46,38 @@ record ScopeExpression(PolicyScope scope, Detail detail, boolean converted) {
 
     String text() {
         String direct = and(
-                matches(scope.policy()),
-                matches(scope.binding()),
-                detail == Detail.CONDITIONS && !converted ? PortableConditions.of(scope) : TRUE);
-        String name = and(scope.namespaceNameRequirements().stream().map(each -> matchesRequirement(NAMESPACE, each)));
-        return and(or(NAMESPACE + " == ''", name), or(direct, templates()));
+                constraintsExpr(scope.policyConstraints()),
+                constraintsExpr(scope.bindingConstraints()),
+                detail == Detail.CONDITIONS && !converted ? PortableConditions.toExpression(scope) : TRUE);
+        String name = and(scope.namespaceNameRequirements().stream().map(each -> requirementExpr(NAMESPACE, each)));
+        return and(or(NAMESPACE + " == ''", name), or(direct, templatesExpr()));
     }
 
     /** Returns the condition for cluster-scoped requests alone. A namespace selector applies only to a Namespace among them. */
     String forClusterScope() {
         String labels = detail == Detail.REQUEST
                 ? TRUE
-                : selects(
+                : selectorExpr(
                         "(object != null && " + SUBRESOURCE + " == '' ? object : oldObject)",
                         scope.namespaceLabelRequirements());
         return and(IS_CLUSTER_SCOPED, text(), or(not(IS_NAMESPACE), labels));
     }
 
-    private String matches(MatchConstraints constraints) {
+    private String constraintsExpr(MatchConstraints constraints) {
         List<Requirement> labels = constraints.objectSelector().requirements();
         return and(
                 constraints.rules().isEmpty()
                         ? TRUE
-                        : or(constraints.rules().stream().map(this::covers)),
-                converted ? TRUE : not(or(constraints.excludeRules().stream().map(this::covers))),
+                        : or(constraints.rules().stream().map(this::ruleExpr)),
+                converted ? TRUE : not(or(constraints.excludeRules().stream().map(this::ruleExpr))),
                 detail == Detail.REQUEST || labels.isEmpty()
                         ? TRUE
                         : or(Stream.of("object", "oldObject")
-                                .map(each -> and(each + " != null", selects(each, labels)))));
+                                .map(each -> and(each + " != null", selectorExpr(each, labels)))));
     }
 
     /** Workloads have only one version, so they are never converted. */
-    private String templates() {
+    private String templatesExpr() {
         Map<String, List<String>> byPath = new TreeMap<>();
         scope.templates()
                 .forEach(each -> byPath.computeIfAbsent(each.path().replace("/", ".?"), any -> new ArrayList<>())
@@ -91,26 +91,28 @@ record ScopeExpression(PolicyScope scope, Detail detail, boolean converted) {
                         or(byPath.entrySet().stream()
                                 .map(each -> and(
                                         in("request.resource.group + '/' + " + RESOURCE, each.getValue()),
-                                        selectsTemplate(each.getKey())))));
+                                        selectsTemplateExpr(each.getKey())))));
     }
 
-    private String selectsTemplate(String path) {
+    private String selectsTemplateExpr(String path) {
         return detail == Detail.REQUEST
                 ? TRUE
                 : and(
                         or("oldObject == null", "object" + path + " != oldObject" + path),
-                        selects("object" + path, scope.policy().objectSelector().requirements()),
-                        selects(
+                        selectorExpr(
                                 "object" + path,
-                                scope.binding().objectSelector().requirements()));
+                                scope.policyConstraints().objectSelector().requirements()),
+                        selectorExpr(
+                                "object" + path,
+                                scope.bindingConstraints().objectSelector().requirements()));
     }
 
-    private String covers(ResourceRule rule) {
+    private String ruleExpr(ResourceRule rule) {
         return and(
-                resources(rule.resources()),
-                matchesAny("request.operation", rule.operations()),
-                converted ? TRUE : matchesAny("request.resource.group", rule.groups()),
-                converted ? TRUE : matchesAny("request.resource.version", rule.versions()),
+                resourcesExpr(rule.resources()),
+                matchesAnyExpr("request.operation", rule.operations()),
+                converted ? TRUE : matchesAnyExpr("request.resource.group", rule.groups()),
+                converted ? TRUE : matchesAnyExpr("request.resource.version", rule.versions()),
                 rule.resourceNames().isEmpty() ? TRUE : in("request.?name.orValue('')", rule.resourceNames()),
                 switch (rule.scope()) {
                     case "Cluster" -> IS_CLUSTER_SCOPED;
@@ -119,7 +121,7 @@ record ScopeExpression(PolicyScope scope, Detail detail, boolean converted) {
                 });
     }
 
-    private static String resources(List<String> resources) {
+    private static String resourcesExpr(List<String> resources) {
         Map<String, List<String>> bySubresource = new TreeMap<>();
         for (String each : resources) {
             String[] parts = each.split("/", 2);
@@ -128,23 +130,24 @@ record ScopeExpression(PolicyScope scope, Detail detail, boolean converted) {
                     .add(parts[0]);
         }
         return or(bySubresource.entrySet().stream()
-                .map(each ->
-                        and(matchesAny(RESOURCE, each.getValue()), matchesAny(SUBRESOURCE, List.of(each.getKey())))));
+                .map(each -> and(
+                        matchesAnyExpr(RESOURCE, each.getValue()),
+                        matchesAnyExpr(SUBRESOURCE, List.of(each.getKey())))));
     }
 
-    private static String matchesAny(String operand, List<String> values) {
+    private static String matchesAnyExpr(String operand, List<String> values) {
         return values.contains(ANY) ? TRUE : in(operand, values);
     }
 
-    private static String selects(String object, List<Requirement> requirements) {
+    private static String selectorExpr(String object, List<Requirement> requirements) {
         return and(requirements.stream()
-                .map(each -> matchesRequirement(
+                .map(each -> requirementExpr(
                         "%s.?metadata.?labels[?%s].orValue('%s')"
                                 .formatted(object, Json.quote(each.key()), Selectors.OTHER_VALUE),
                         each)));
     }
 
-    private static String matchesRequirement(String label, Requirement requirement) {
+    private static String requirementExpr(String label, Requirement requirement) {
         String positive = requirement.values().isEmpty()
                 ? label + " != '" + Selectors.OTHER_VALUE + "'"
                 : in(label, requirement.values());

@@ -44,7 +44,7 @@ public final class ViolationRecorder implements BiConsumer<ReviewedRequest, Resu
                 .map(Result.Violation::message)
                 .distinct()
                 .collect(Collectors.joining("; "));
-        GenericKubernetesResource object = reference(request);
+        GenericKubernetesResource object = involvedObject(request);
         String name = object.getMetadata().getName();
         String user = request.userInfo().path("username").asString("");
         if (denied) {
@@ -79,7 +79,7 @@ public final class ViolationRecorder implements BiConsumer<ReviewedRequest, Resu
     }
 
     /** A new object is identified by its {@code generateName}, if it has one, so that a controller's retries are counted. */
-    private static GenericKubernetesResource reference(ReviewedRequest request) {
+    private static GenericKubernetesResource involvedObject(ReviewedRequest request) {
         ObjectNode old = request.oldObject(request.sentVersion());
         Meta meta = Meta.of(
                 old != null ? old : Objects.requireNonNullElseGet(request.object(request.sentVersion()), Json::object));

@@ -65,7 +65,7 @@ public final class WebhookRules {
     private WebhookRules() {}
 
     /** @param prefix distinguishes the names from those of other webhooks in the same configuration */
-    static List<ValidatingWebhook> of(
+    static List<ValidatingWebhook> buildWebhooks(
             String prefix, List<PolicyScope> scopes, boolean mutates, FailurePolicy failurePolicy) {
         // An invalid version matches nothing, but would make the whole configuration invalid.
         List<String> versions = Stream.concat(
@@ -81,7 +81,7 @@ public final class WebhookRules {
         int remaining = MAX_TOTAL_CONDITION_LENGTH;
         for (String version : versions) {
             List<PolicyScope> matching = scopes.stream()
-                    .filter(scope -> !rules(scope, version).isEmpty())
+                    .filter(scope -> !toWebhookRules(scope, version).isEmpty())
                     .toList();
             List<Part> parts =
                     failurePolicy == FailurePolicy.Fail && matching.stream().anyMatch(PolicyScope::canReject)
@@ -90,7 +90,7 @@ public final class WebhookRules {
             remaining -= conditionLengths(parts).sum();
             parts.stream()
                     .filter(part -> !part.scopes().isEmpty())
-                    .forEach(part -> entries.add(webhook(prefix, version, part)));
+                    .forEach(part -> entries.add(buildWebhook(prefix, version, part)));
         }
         return entries;
     }
@@ -109,24 +109,24 @@ public final class WebhookRules {
         return parts.stream().mapToInt(part -> part.condition().length());
     }
 
-    private static List<RuleWithOperations> rules(PolicyScope scope, String version) {
+    private static List<RuleWithOperations> toWebhookRules(PolicyScope scope, String version) {
         return version.equals(REQUEST_VERSION)
                 ? scope.rules().stream()
-                        .map(rule -> rule(rule, rule.versions()))
+                        .map(rule -> toWebhookRule(rule, rule.versions()))
                         .toList()
                 : scope.rules().stream()
-                        .filter(rule -> scope.policy().matchEquivalent()
+                        .filter(rule -> scope.policyConstraints().matchEquivalent()
                                 && rule.versions().contains(version))
-                        .map(rule -> rule(rule, List.of(version)))
+                        .map(rule -> toWebhookRule(rule, List.of(version)))
                         .toList();
     }
 
-    private static ValidatingWebhook webhook(String prefix, String version, Part part) {
+    private static ValidatingWebhook buildWebhook(String prefix, String version, Part part) {
         boolean converted = !version.equals(REQUEST_VERSION);
         ValidatingWebhookBuilder entry = new ValidatingWebhookBuilder()
                 .withName(part.prefix() + (converted ? version + "." : "") + prefix + NAME)
                 .withRules(part.scopes().stream()
-                        .flatMap(scope -> rules(scope, version).stream())
+                        .flatMap(scope -> toWebhookRules(scope, version).stream())
                         .distinct()
                         .toList())
                 .withMatchPolicy(converted ? "Equivalent" : "Exact")
@@ -134,7 +134,7 @@ public final class WebhookRules {
                 .withSideEffects("NoneOnDryRun")
                 .withNewNamespaceSelector()
                 .withMatchExpressions(part.namespaces().stream()
-                        .map(WebhookRules::requirement)
+                        .map(WebhookRules::toSelectorRequirement)
                         .toList())
                 .endNamespaceSelector();
         if (converted) {
@@ -151,7 +151,7 @@ public final class WebhookRules {
         return entry.build();
     }
 
-    private static LabelSelectorRequirement requirement(Requirement requirement) {
+    private static LabelSelectorRequirement toSelectorRequirement(Requirement requirement) {
         boolean negative = Selectors.isNegative(requirement);
         String operator =
                 requirement.values().isEmpty() ? (negative ? "DoesNotExist" : "Exists") : (negative ? "NotIn" : "In");
@@ -166,7 +166,7 @@ public final class WebhookRules {
                         ", ", "!(request.resource.group + '/' + request.resource.resource in [", "])"));
     }
 
-    private static RuleWithOperations rule(ResourceRule rule, List<String> versions) {
+    private static RuleWithOperations toWebhookRule(ResourceRule rule, List<String> versions) {
         return new RuleWithOperationsBuilder()
                 .withOperations(rule.operations())
                 .withApiGroups(rule.groups())

@@ -29,17 +29,17 @@ final class Balancer implements AutoCloseable {
         return server.getLocalPort();
     }
 
-    void add(int port) {
+    void addBackend(int port) {
         ports.add(port);
     }
 
     /** Open connections stay. */
-    void remove(int port) {
+    void removeBackend(int port) {
         ports.remove(Integer.valueOf(port));
     }
 
     void disconnect(int port) {
-        remove(port);
+        removeBackend(port);
         openConnections.forEach((socket, to) -> {
             if (to == port) {
                 close(socket);

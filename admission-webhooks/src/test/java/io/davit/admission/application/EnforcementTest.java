@@ -69,10 +69,10 @@ class EnforcementTest extends KubernetesTestBase {
         cluster.add(old);
         awaitPods("app:1", 3);
         ObjectNode policy = policy("team", "pods", "object.metadata.?labels.team.hasValue()");
-        Meta.of(policy).annotation(PolicyObjects.POD_TEMPLATES, "true");
-        Meta.of(policy).annotation(PolicyObjects.ALLOW_EXISTING_VIOLATIONS, "true");
+        Meta.of(policy).annotation(PolicyObjects.POD_TEMPLATES_ANNOTATION, "true");
+        Meta.of(policy).annotation(PolicyObjects.ALLOW_EXISTING_VIOLATIONS_ANNOTATION, "true");
         cluster.add(policy);
-        exempt("team", "Deployment", "cart");
+        createException("team", "Deployment", "cart");
         awaitDenial(Examples.deployment("shop", "new", "app:1"), "(team)");
 
         assertThat(cluster.patch(old, """
@@ -97,7 +97,7 @@ class EnforcementTest extends KubernetesTestBase {
         ObjectNode policy = policy("keep", "secrets", "false");
         rule(policy).withArrayProperty("operations").add("DELETE");
         cluster.add(policy);
-        exempt("keep", "Secret", "temporary");
+        createException("keep", "Secret", "temporary");
         awaitDenial(object("Secret", "shop", "other"), "(keep)");
 
         cluster.client().secrets().inNamespace("shop").delete();
@@ -116,7 +116,7 @@ class EnforcementTest extends KubernetesTestBase {
         selectNamespaces(system, Selectors.NAMESPACE_NAME, "kube-system");
         assertReported(system, "NeverMatches", "kube-system");
         ObjectNode lookup = policy("lookup", "pods", "true");
-        Meta.of(lookup).annotation(PolicyObjects.LOOKUPS, "maps: {apiVersion: v1, kind: Configmap}");
+        Meta.of(lookup).annotation(PolicyObjects.LOOKUPS_ANNOTATION, "maps: {apiVersion: v1, kind: Configmap}");
         assertReported(lookup, "UnknownKind", "Configmap");
         assertReported(withParameter(policy("parameter", "pods", "true")), "ParameterNotFound", "ConfigMap settings");
     }
@@ -125,7 +125,7 @@ class EnforcementTest extends KubernetesTestBase {
     @Order(5)
     void aLookupOverBudgetFailsOnlyInThatNamespaceAndRecovers() {
         ObjectNode policy = policy("settings", "serviceaccounts", "'settings' in variables.maps");
-        Meta.of(policy).annotation(PolicyObjects.LOOKUPS, "maps: {apiVersion: v1, kind: ConfigMap}");
+        Meta.of(policy).annotation(PolicyObjects.LOOKUPS_ANNOTATION, "maps: {apiVersion: v1, kind: ConfigMap}");
         ObjectNode audit = withParameter(policy("audit", "secrets", "true"));
         audit.withArray("/spec/validationActions").removeAll().add("Audit");
         Stream.of(object("ConfigMap", "shop", "settings"), object("ConfigMap", "platform", "settings"), policy, audit)
@@ -256,7 +256,7 @@ class EnforcementTest extends KubernetesTestBase {
         cluster.delete(policy);
     }
 
-    private void exempt(String policy, String kind, String name) {
+    private void createException(String policy, String kind, String name) {
         ObjectNode exception = Cluster.object("""
         {apiVersion: davit.io/v1, kind: PolicyException, metadata: {name: %1$s},
          spec: {policies: [%1$s], namespaces: [shop], kinds: [%2$s], names: [%3$s], until: "2999-01-01", reason: old}}""".formatted(policy, kind, name));

@@ -135,7 +135,7 @@ class HelmTest {
                 .doesNotContain("(memory-limits)", "rights are not");
         assertThat(cluster.dryRun(Cluster.object(Examples.BOAT)).body().get("crew"))
                 .hasSize(2);
-        assertThatThrownBy(() -> replica.context().getBean(WatchedObjects.class).namespace("too-new"))
+        assertThatThrownBy(() -> replica.context().getBean(WatchedObjects.class).getNamespace("too-new"))
                 .hasMessageContaining("not found");
 
         StoredWorkloads owners =

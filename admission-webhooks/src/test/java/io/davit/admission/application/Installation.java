@@ -110,7 +110,7 @@ final class Installation implements AutoCloseable {
                 connected);
         Cluster.await("the port of " + pod, () -> isOpen(port));
         readyReplicas.add(replica);
-        balancer.add(port);
+        balancer.addBackend(port);
         publishEndpoints();
         return replica;
     }
@@ -161,7 +161,7 @@ final class Installation implements AutoCloseable {
     /** As Kubernetes deletes a pod: it gets no new connections, and is told to stop. */
     void stop(Replica replica) {
         readyReplicas.remove(replica);
-        balancer.remove(replica.port());
+        balancer.removeBackend(replica.port());
         publishEndpoints();
         replica.context().close();
     }
@@ -179,7 +179,7 @@ final class Installation implements AutoCloseable {
     }
 
     void reconnect(Replica replica) {
-        balancer.add(replica.port());
+        balancer.addBackend(replica.port());
     }
 
     /** Replicas learn of each other from it. Nobody connects to its addresses: the Service has an external name. */

@@ -56,7 +56,7 @@ class ReplayTest {
     private static DenialSummary replay(List<ObjectNode> events, Instant since) {
         AuditLogReplay replay = new AuditLogReplay(
                 Examples.compile(Examples.policies(List.of("image-tags"), Action.Warn, Map.of(), "")), since);
-        events.forEach(replay::add);
+        events.forEach(replay::replayEvent);
         return replay.summary();
     }
 }

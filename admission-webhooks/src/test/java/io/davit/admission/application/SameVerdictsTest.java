@@ -75,7 +75,7 @@ class SameVerdictsTest {
                 ManifestCheck check = new ManifestCheck()) {
             NAMESPACES.forEach(evaluating::addNamespace);
             NAMESPACES.forEach(asking::addNamespace);
-            PolicyExport.of(policies, BuiltInPolicies.JAVA_POLICIES, Clock.systemUTC())
+            PolicyExport.export(policies, BuiltInPolicies.JAVA_POLICIES, Clock.systemUTC())
                     .forEach(evaluating::add);
             installation.start(arguments.toArray(String[]::new));
             for (ObjectNode object : objects(names)) {
@@ -204,7 +204,7 @@ class SameVerdictsTest {
         String exception = Examples.exception("over", "image-tags", "default", "", "2020-01-01");
         Clock exportedAt = Clock.fixed(Instant.parse("2019-12-01T00:00:00Z"), ZoneOffset.UTC);
         try (Cluster cluster = Cluster.start()) {
-            List<ObjectNode> exported = PolicyExport.of(
+            List<ObjectNode> exported = PolicyExport.export(
                     Examples.policies(List.of("image-tags"), Action.Deny, Map.of(), exception), List.of(), exportedAt);
             assertThat(exported.getFirst().at("/spec/matchConditions").toString())
                     .contains("exception.davit.io/over");

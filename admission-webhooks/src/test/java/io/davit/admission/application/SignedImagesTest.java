@@ -86,7 +86,7 @@ class SignedImagesTest extends KubernetesTestBase {
         try (SigstoreMock trusted = new SigstoreMock();
                 SigstoreMock other = new SigstoreMock()) {
             String signed = registry.pushSigned("shop/keyless", bundle, trusted.flags(rekorVersion, home));
-            trust(trusted, SigstoreMock.ISSUER, "subject", SigstoreMock.SUBJECT);
+            trustKeylessIdentity(trusted, SigstoreMock.ISSUER, "subject", SigstoreMock.SUBJECT);
             awaitPinned(pod(withoutDigest(signed)), signed);
             awaitDenial(pod(registry.pushSigned("shop/keyless", bundle, other.flags(rekorVersion, home))), UNTRUSTED);
             trusted.replayLog(true);
@@ -95,11 +95,11 @@ class SignedImagesTest extends KubernetesTestBase {
             trusted.delayLog(Duration.ofHours(1));
             awaitDenial(pod(registry.pushSigned("shop/keyless", bundle, trusted.flags(rekorVersion, home))), UNTRUSTED);
 
-            trust(trusted, "https://other.example.com", "subject", SigstoreMock.SUBJECT);
+            trustKeylessIdentity(trusted, "https://other.example.com", "subject", SigstoreMock.SUBJECT);
             awaitDenial(pod(signed), UNTRUSTED);
-            trust(trusted, SigstoreMock.ISSUER, "subjectRegExp", ".+@example\\.com");
+            trustKeylessIdentity(trusted, SigstoreMock.ISSUER, "subjectRegExp", ".+@example\\.com");
             awaitPinned(pod(signed), signed);
-            trust(trusted, SigstoreMock.ISSUER, "subjectRegExp", "ci@example");
+            trustKeylessIdentity(trusted, SigstoreMock.ISSUER, "subjectRegExp", "ci@example");
             awaitDenial(pod(signed), UNTRUSTED);
         }
     }
@@ -192,7 +192,7 @@ class SignedImagesTest extends KubernetesTestBase {
         awaitPinned(pod(signed), signed);
     }
 
-    private void trust(SigstoreMock sigstore, String issuer, String field, String subject)
+    private void trustKeylessIdentity(SigstoreMock sigstore, String issuer, String field, String subject)
             throws GeneralSecurityException {
         ObjectNode patch = Json.object();
         patch.withObject("/spec/verifyImages/keyless")

@@ -221,7 +221,7 @@ final class SigstoreMock implements AutoCloseable {
     }
 
     private String logEntry(JsonNode request) throws GeneralSecurityException {
-        byte[] body = bytes(canonical(request));
+        byte[] body = bytes(canonicalBody(request));
         byte[] hash = sha256(Bytes.concat(new byte[1], body));
         ObjectNode entry = Json.object()
                 .put("body", base64(body))
@@ -261,7 +261,7 @@ final class SigstoreMock implements AutoCloseable {
         return note + "\n— 127.0.0.1 " + base64(Bytes.concat(Arrays.copyOf(keyId, 4), sign(bytes(note)))) + "\n";
     }
 
-    private static String canonical(JsonNode request) {
+    private static String canonicalBody(JsonNode request) {
         JsonNode proposed = request.at("/spec/proposedContent");
         if (proposed.isMissingNode()) {
             return "{\"apiVersion\":\"0.0.1\",\"kind\":\"hashedrekord\",\"spec\":" + request.get("spec") + "}";

@@ -231,7 +231,7 @@ class BuiltInPoliciesTest {
     }
 
     private static String path(DryRunApiServer api, ObjectNode object) {
-        return Objects.requireNonNull(api.resource(new Manifest("", 1, object).kind()))
+        return Objects.requireNonNull(api.findResource(new Manifest("", 1, object).kind()))
                 .path("default");
     }
 }

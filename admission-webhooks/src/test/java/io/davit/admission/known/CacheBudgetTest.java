@@ -37,15 +37,15 @@ class CacheBudgetTest {
         ObjectNode large = configMap("tenant", "large", "3", 200_000);
         budget.put(small);
         budget.put(large);
-        budget.restore((_, action) -> List.of(small, large).forEach(action));
+        budget.reloadEvicted((_, action) -> List.of(small, large).forEach(action));
         assertThat(knownObjects.all(KIND)).isEmpty();
 
         budget.remove(large);
-        budget.restore((_, action) ->
+        budget.reloadEvicted((_, action) ->
                 List.of(configMap("tenant", "small", "1", 5), large).forEach(action));
         assertThat(knownObjects.evicted()).containsExactly(new RequiredObjects(KIND, "tenant"));
 
-        budget.restore((_, action) -> action.accept(small));
+        budget.reloadEvicted((_, action) -> action.accept(small));
         assertThat(knownObjects.evicted()).isEmpty();
         assertThat(knownObjects.all(KIND)).containsExactly(small);
 

@@ -19,7 +19,7 @@ class ManifestTreeTest {
     private Path directory;
 
     @Test
-    void accountsForEveryDocument() throws IOException {
+    void readsEveryDocumentOrReportsItAsSkipped() throws IOException {
         write("a.yaml", OBJECT.replace("kind", "knid") + "---\n" + OBJECT + "kind: Secret\n---\n---\n" + OBJECT);
         write("b.json", "{\"apiVersion\":\"v1\",\"kind\":\"PodList\",\"items\":[{\"metadata\":{\"name\":\"b\"}}]}");
         write("chart/Chart.yaml", "apiVersion: v2\nname: web\n");

@@ -48,7 +48,7 @@ final class ImportedPolicies {
     }
 
     static List<Outcome> convert(String yaml) {
-        return PolicyImport.of(manifests(yaml), Format.RESOURCES);
+        return PolicyImport.convertAll(manifests(yaml), Format.RESOURCES);
     }
 
     static List<Manifest> manifests(String yaml) {

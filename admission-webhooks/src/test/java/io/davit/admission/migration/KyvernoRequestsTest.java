@@ -46,7 +46,7 @@ class KyvernoRequestsTest {
     }
 
     @Test
-    void deniesDeletionsExceptToBoundUsers() {
+    void deniesDeletionUnlessTheUserHasAnExcludedClusterRole() {
         ImportedPolicies policies = new ImportedPolicies(rule("""
                 exclude: {clusterRoles: [admin]},
                 validate: {message: "{{ request.object.metadata.labels.app }} is protected", deny: {conditions: [
@@ -96,7 +96,7 @@ class KyvernoRequestsTest {
         ImportedPolicies policies = new ImportedPolicies(policy);
         assertThat(policies.create(pod("cart")).denials()).isEmpty();
         assertThat(policies.create(pod("db")).denials()).containsExactly("unknown app");
-        assertThat(PolicyImport.of(ImportedPolicies.manifests(policy), Format.NATIVE))
+        assertThat(PolicyImport.convertAll(ImportedPolicies.manifests(policy), Format.NATIVE))
                 .noneMatch(Outcome::isConverted);
     }
 
@@ -253,7 +253,7 @@ class KyvernoRequestsTest {
     }
 
     @Test
-    void writesPlainCel() {
+    void translatesAPatternToReadableCel() {
         Outcome outcome = ImportedPolicies.convert(
                         rule(
                                 "validate: {pattern: {metadata: {labels: {team: '?*'}}, spec: {=(volumes): [{X(hostPath): 'null'}]}}}"))

@@ -139,7 +139,7 @@ class PolicyImportTest {
     @Test
     void reportsUnconvertiblePolicies() {
         String pods = "match: {resources: {kinds: [Pod]}}";
-        assertThat(PolicyImport.of(
+        assertThat(PolicyImport.convertAll(
                         manifests(
                                 String.join(
                                         "---\n",
@@ -180,7 +180,7 @@ class PolicyImportTest {
     }
 
     private List<String> violators(String source) {
-        List<Outcome> outcomes = PolicyImport.of(manifests(source), PolicyImport.Format.RESOURCES);
+        List<Outcome> outcomes = PolicyImport.convertAll(manifests(source), PolicyImport.Format.RESOURCES);
         assertThat(outcomes).isNotEmpty().allMatch(Outcome::isConverted);
         List<Manifest> policies = outcomes.stream()
                 .flatMap(each -> each.objects().stream())

@@ -65,7 +65,7 @@ class MutatingPolicyChainTest {
     }
 
     @Test
-    void keepsAChangedDefaultAndRemovesFields() {
+    void overridesPodDefaultsAndRemovesFieldsInATemplate() {
         String patch =
                 "JSONPatch{op: 'replace', path: '/spec/enableServiceLinks', value: false}, JSONPatch{op: 'remove', path: '/metadata/labels'}";
         assertThat(changes(policy(TEMPLATES, patch), deployment(), null))
@@ -74,7 +74,7 @@ class MutatingPolicyChainTest {
     }
 
     @Test
-    void neverStartsARolloutOrChangesWhatAControllerCompares() {
+    void skipsUnchangedImmutableAndControllerOwnedTemplates() {
         String policy = policy(TEMPLATES, ADD_TEAM);
         assertThat(changes(policy, deployment(), deployment())).isEmpty();
         assertThat(changes(policy, withNodeSelector(deployment()), deployment()))
@@ -136,10 +136,10 @@ class MutatingPolicyChainTest {
     }
 
     @Test
-    void exportsNothingThatAnApiServerWouldIgnore() {
+    void exportRejectsPoliciesThatNeedTheWebhook() {
         for (String yaml :
                 List.of(policy(TEMPLATES, ADD_TEAM), policy("", ADD_TEAM) + EXCEPTION.formatted("web", "2999-01-01"))) {
-            assertThatThrownBy(() -> PolicyExport.of(validate(yaml), List.of(), Clock.systemUTC()))
+            assertThatThrownBy(() -> PolicyExport.export(validate(yaml), List.of(), Clock.systemUTC()))
                     .hasMessageContaining("use the webhook service");
         }
     }

@@ -21,21 +21,21 @@ class WorkloadResultsTest {
 
     @Test
     void keepsTheMostSevereResultOfEachWorkload() {
-        add("v1", "Pod", "web-1f-a", "apps/v1", "ReplicaSet", "web-1f", 1, Action.Warn);
-        add("v1", "Pod", "web-1f-b", "apps/v1", "ReplicaSet", "web-1f", 1, Action.Deny);
-        add("apps/v1", "ReplicaSet", "web-1f", "apps/v1", "Deployment", "web", 1, Action.Warn);
-        add("apps/v1", "ReplicaSet", "fixed-0a", "apps/v1", "Deployment", "fixed", 0, Action.Deny);
-        add("v1", "Pod", "nightly-1-a", "batch/v1", "Job", "nightly-1", 1, Action.Warn);
-        add("batch/v1", "Job", "nightly-1", "batch/v1", "CronJob", "nightly", 1, Action.Warn);
-        add("batch/v1", "Job", "nightly-2", "batch/v1", "CronJob", "nightly", 1, Action.Warn);
+        addResult("v1", "Pod", "web-1f-a", "apps/v1", "ReplicaSet", "web-1f", 1, Action.Warn);
+        addResult("v1", "Pod", "web-1f-b", "apps/v1", "ReplicaSet", "web-1f", 1, Action.Deny);
+        addResult("apps/v1", "ReplicaSet", "web-1f", "apps/v1", "Deployment", "web", 1, Action.Warn);
+        addResult("apps/v1", "ReplicaSet", "fixed-0a", "apps/v1", "Deployment", "fixed", 0, Action.Deny);
+        addResult("v1", "Pod", "nightly-1-a", "batch/v1", "Job", "nightly-1", 1, Action.Warn);
+        addResult("batch/v1", "Job", "nightly-1", "batch/v1", "CronJob", "nightly", 1, Action.Warn);
+        addResult("batch/v1", "Job", "nightly-2", "batch/v1", "CronJob", "nightly", 1, Action.Warn);
 
-        assertThat(results.reports(new ScanReports(ScanReports.Limits.NONE, Instant.EPOCH))
+        assertThat(results.toReports(new ScanReports(ScanReports.Limits.NONE, Instant.EPOCH))
                         .listedResults())
                 .map(each -> Manifest.titleOf(each.object()) + " " + each.status())
                 .containsExactly("CronJob shop/nightly warn", "Deployment shop/web fail");
     }
 
-    private void add(
+    private void addResult(
             String apiVersion,
             String kind,
             String name,
@@ -48,7 +48,7 @@ class WorkloadResultsTest {
                 {apiVersion: %s, kind: %s, metadata: {name: %s, namespace: shop, labels: {pod-template-hash: 1f},
                  ownerReferences: [{apiVersion: %s, kind: %s, name: %s, controller: true}]}, spec: {replicas: %d}}
                 """.formatted(apiVersion, kind, name, ownerVersion, ownerKind, owner, replicas);
-        results.add(
+        results.addResults(
                 Manifests.read("test.yaml", yaml.getBytes(StandardCharsets.UTF_8))
                         .getFirst()
                         .object(),
@@ -64,10 +64,10 @@ class WorkloadResultsTest {
         for (int i = 0; i < 10; i++) {
             ObjectNode secret = Json.object().put("apiVersion", "v1").put("kind", "Secret");
             secret.putObject("metadata").put("namespace", "shop").put("name", "s" + i);
-            bounded.add(secret, List.of(denied));
+            bounded.addResults(secret, List.of(denied));
         }
 
-        ScanReports reports = bounded.reports(new ScanReports(ScanReports.Limits.NONE, Instant.EPOCH));
+        ScanReports reports = bounded.toReports(new ScanReports(ScanReports.Limits.NONE, Instant.EPOCH));
 
         assertThat(reports.listedResults()).hasSize(2);
         assertThat(reports.resultCounts().values()).containsExactly(10L);

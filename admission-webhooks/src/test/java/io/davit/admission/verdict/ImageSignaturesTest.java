@@ -134,7 +134,7 @@ class ImageSignaturesTest {
                     .singleElement()
                     .matches(each -> each.isUnchecked() && !each.isRejected());
         }
-        assertThatThrownBy(() -> PolicyExport.of(
+        assertThatThrownBy(() -> PolicyExport.export(
                         PolicyResources.expand(List.of(policy(RULE)), Action.Deny), List.of(), Clock.systemUTC()))
                 .hasMessageContaining("spec.verifyImages has no effect");
     }

@@ -108,12 +108,12 @@ class PolicySetTest {
                 .hasMessageContainingAll("test.yaml:1", "davit.io/pod-templates", "deployments", "'Deployment'");
         assertThatThrownBy(() -> compile(policy("davit.io/allow-existing-violations: always", "")))
                 .hasMessageContaining("must be true, false or any");
-        assertThatThrownBy(() -> PolicyExport.of(manifests(policy(TEMPLATES, "")), List.of(), Clock.systemUTC()))
+        assertThatThrownBy(() -> PolicyExport.export(manifests(policy(TEMPLATES, "")), List.of(), Clock.systemUTC()))
                 .hasMessageContaining("has no effect in an API server");
     }
 
     @Test
-    void allowsExistingViolationsOnRequest() {
+    void allowsExistingViolationsIfThePolicyIsAnnotated() {
         PolicySet policies = compile(policy(ALLOW_EXISTING_VIOLATIONS + ", " + TEMPLATES, ""));
         ObjectNode annotated = pod("bad", "annotations: {a: b}");
         assertThat(outcomes(policies, annotated, pod("bad", ""))).containsExactly(Outcome.WARN);

@@ -84,7 +84,7 @@ class WebhookRulesTest {
     }
 
     @Test
-    void omitsConditionsThatTheApiServerMayNotCompileOrMustNotFail() {
+    void omitsMatchConditionsThatAreUnsafeToEvaluateInTheApiServer() {
         String failing = denyPolicy("a", PODS, "object.metadata.labels.missing == 'a'");
         for (String yaml : List.of(
                 denyPolicy("a", PODS, "isSemver(object.metadata.name)"),
@@ -149,7 +149,8 @@ class WebhookRulesTest {
     /** Returns the webhooks with their failure policies. */
     private static Map<WebhookMatch, String> webhooks(PolicySet policies) {
         Map<WebhookMatch, String> webhooks = new HashMap<>();
-        for (ValidatingWebhook each : WebhookRules.of("", policies.validatingScopes(), false, FailurePolicy.Fail)) {
+        for (ValidatingWebhook each :
+                WebhookRules.buildWebhooks("", policies.validatingScopes(), false, FailurePolicy.Fail)) {
             ObjectNode json = Json.mapper().valueToTree(each);
             json.putObject("objectSelector");
             webhooks.put(WebhookMatch.of(json), each.getFailurePolicy());
@@ -160,7 +161,7 @@ class WebhookRulesTest {
     private static List<String> matchingWebhooks(Map<WebhookMatch, String> webhooks, ReviewedRequest request) {
         List<String> called = new ArrayList<>();
         webhooks.forEach((webhook, failurePolicy) -> {
-            if (webhook.of(request) != null) {
+            if (webhook.match(request) != null) {
                 switch (webhook.evaluateMatchConditions(request, request.requestVersion())) {
                     case MatchConditionResult.Matched _ -> called.add(failurePolicy);
                     case MatchConditionResult.Failed(String reason) -> called.add(reason);

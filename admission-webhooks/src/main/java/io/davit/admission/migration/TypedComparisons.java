@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.regex.Pattern;
 
 /** Compares values as numbers, durations, quantities or versions. */
-final class Amounts {
+final class TypedComparisons {
 
     private static final String DECIMAL = "([0-9]+[.]?[0-9]*|[.][0-9]+)";
     private static final Pattern NUMBER = Pattern.compile("^[-+]?" + DECIMAL + "([eE][-+]?[0-9]{1,3})?$");
@@ -17,7 +17,7 @@ final class Amounts {
     private static final Pattern VERSION = Pattern.compile("\\d+\\.\\d+\\.\\d+([-+].+)?");
     private static final int MAX_LENGTH = 100;
 
-    private Amounts() {}
+    private TypedComparisons() {}
 
     static boolean isAmount(String text) {
         return text.length() < MAX_LENGTH
@@ -29,25 +29,27 @@ final class Amounts {
         return !(pattern.constantText() instanceof String text) || text.matches("[-+.0-9KMGTPEinumkesh*?]*");
     }
 
-    static String isQuantity(Term string) {
+    static String isQuantityExpr(Term string) {
         return string.kind() == Kind.QUANTITY
                 ? Cel.TRUE
-                : matchesSyntax(string, QUANTITY, "isQuantity(" + string.cel() + ")");
+                : matchesSyntaxExpr(string, QUANTITY, "isQuantity(" + string.cel() + ")");
     }
 
-    static String isDuration(Term string) {
-        return matchesSyntax(string, DURATION, Cel.call(string.cel(), "matches", Cel.string(DURATION.pattern())));
+    static String isDurationExpr(Term string) {
+        return matchesSyntaxExpr(
+                string, DURATION, Cel.call(string.cel(), "matches", Cel.stringLiteral(DURATION.pattern())));
     }
 
-    static String isNumber(Term string) {
-        return matchesSyntax(string, NUMBER, Cel.call(string.cel(), "matches", Cel.string(NUMBER.pattern())));
+    static String isNumberExpr(Term string) {
+        return matchesSyntaxExpr(
+                string, NUMBER, Cel.call(string.cel(), "matches", Cel.stringLiteral(NUMBER.pattern())));
     }
 
-    static String isVersion(Term string) {
-        return matchesSyntax(string, VERSION, "isSemver(" + string.cel() + ")");
+    static String isVersionExpr(Term string) {
+        return matchesSyntaxExpr(string, VERSION, "isSemver(" + string.cel() + ")");
     }
 
-    private static String matchesSyntax(Term string, Pattern syntax, String atRunTime) {
+    private static String matchesSyntaxExpr(Term string, Pattern syntax, String atRunTime) {
         String text = string.constantText();
         return text == null
                 ? atRunTime
@@ -56,9 +58,9 @@ final class Amounts {
     }
 
     /** Compares two numbers, either of which may be written as a string. */
-    static String compareNumbers(Term left, String operator, Term right) {
-        String first = number(left);
-        String second = number(right);
+    static String compareNumbersExpr(Term left, String operator, Term right) {
+        String first = numberExpr(left);
+        String second = numberExpr(right);
         if (NUMBER.matcher(first).matches() && NUMBER.matcher(second).matches()) {
             return evaluateComparison(new BigDecimal(first).compareTo(new BigDecimal(second)), operator);
         }
@@ -71,26 +73,26 @@ final class Amounts {
         return cel.startsWith("double(") || cel.matches("-?\\d+\\.\\d+");
     }
 
-    private static String number(Term term) {
+    private static String numberExpr(Term term) {
         String text = term.constantText();
-        if (text != null && isNumber(term).equals(Cel.TRUE)) {
+        if (text != null && isNumberExpr(term).equals(Cel.TRUE)) {
             return new BigDecimal(text).stripTrailingZeros().toPlainString();
         }
         return term.kind() == Kind.NUMBER ? term.cel() : "double(" + term.cel() + ")";
     }
 
-    static String compareQuantities(Term left, String operator, Term right) {
+    static String compareQuantitiesExpr(Term left, String operator, Term right) {
         String first = left.constantText();
         String second = right.constantText();
         if (first != null
                 && second != null
-                && Cel.all(isQuantity(left), isQuantity(right)).equals(Cel.TRUE)) {
+                && Cel.all(isQuantityExpr(left), isQuantityExpr(right)).equals(Cel.TRUE)) {
             return evaluateComparison(Quantity.parse(first).compareTo(Quantity.parse(second)), operator);
         }
         return "quantity(%s).compareTo(quantity(%s)) %s 0".formatted(left.cel(), right.cel(), operator);
     }
 
-    static String compareDurations(Term left, String operator, Term right) {
+    static String compareDurationsExpr(Term left, String operator, Term right) {
         return "duration(%s) %s duration(%s)".formatted(left.cel(), operator, right.cel());
     }
 
@@ -99,7 +101,7 @@ final class Amounts {
         return Template.join(List.of(number, Term.constant("s")));
     }
 
-    static String compareVersions(Term left, String operator, Term right) {
+    static String compareVersionsExpr(Term left, String operator, Term right) {
         return "semver(%s).compareTo(semver(%s)) %s 0".formatted(left.cel(), right.cel(), operator);
     }
 

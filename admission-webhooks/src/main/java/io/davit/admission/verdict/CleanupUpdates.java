@@ -11,11 +11,11 @@ import tools.jackson.databind.node.ObjectNode;
  *
  * @see <a href="https://kubernetes.io/docs/concepts/overview/working-with-objects/finalizers/">Finalizers</a>
  */
-public final class Cleanup {
+public final class CleanupUpdates {
 
     private static final Set<String> METADATA_AND_STATUS = Set.of("metadata", "status");
 
-    private Cleanup() {}
+    private CleanupUpdates() {}
 
     /**
      * Returns whether a request changes only the metadata or status of a terminating object, or only removes finalizers

@@ -9,15 +9,15 @@ import java.util.stream.Stream;
 import tools.jackson.databind.node.ObjectNode;
 
 /** Detects a policy that restricts {@code spec.replicas} but not the {@code scale} subresource, which also sets it. */
-final class ScaleGap {
+final class ScaleSubresourceCheck {
 
     private static final Pattern REPLICAS = Pattern.compile("\\bobject\\.\\??spec\\.\\??replicas\\b");
 
-    private ScaleGap() {}
+    private ScaleSubresourceCheck() {}
 
     /** Returns a warning if the object is such a policy. */
-    static Optional<String> of(ObjectNode policy) {
-        if (!PolicyObjects.isKind(policy, PolicyObjects.VALIDATING)
+    static Optional<String> findWarning(ObjectNode policy) {
+        if (!PolicyObjects.isKind(policy, PolicyObjects.VALIDATING_KIND)
                 || !REPLICAS.matcher(policy.path("spec").toString()).find()) {
             return Optional.empty();
         }
