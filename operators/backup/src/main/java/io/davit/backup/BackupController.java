@@ -43,7 +43,7 @@ public final class BackupController {
 
     @Check
     void schedule(Backup backup) {
-        BackupSchedules.of(backup);
+        BackupSchedules.parseSchedule(backup);
         BackupSchedules.zone(backup);
     }
 
@@ -60,7 +60,7 @@ public final class BackupController {
                 .flatMap(ScheduleDecision::start)
                 .map(time -> {
                     BackupRun run = new BackupRun();
-                    run.getMetadata().setName(name(backup, TimeSuffix.of(time)));
+                    run.getMetadata().setName(name(backup, TimeSuffix.format(time)));
                     run.setSpec(new BackupRun.Spec(new LocalObjectReference(name(backup)), time));
                     return run;
                 });
@@ -72,7 +72,7 @@ public final class BackupController {
         try {
             return retentionTask.applyRetention(backup);
         } catch (RuntimeException e) {
-            throw FailureCause.of(e).retry(backup);
+            throw FailureCause.of(e).toRequeueException(backup);
         }
     }
 
@@ -81,13 +81,13 @@ public final class BackupController {
         try {
             retentionTask.scrub(backup);
         } catch (RuntimeException e) {
-            throw FailureCause.of(e).retry(backup);
+            throw FailureCause.of(e).toRequeueException(backup);
         }
     }
 
     @Reported
     Optional<Condition> foreignRuns(Backup backup, Optional<RunOwnership.Notice> retention) {
-        return retention.flatMap(RunOwnership.Notice::condition);
+        return retention.flatMap(RunOwnership.Notice::toCondition);
     }
 
     @Reported
@@ -115,7 +115,7 @@ public final class BackupController {
     }
 
     private static @Nullable Instant nextScheduleTime(Backup backup, Instant since, Now now) {
-        return BackupSchedules.of(backup)
+        return BackupSchedules.parseSchedule(backup)
                 .flatMap(schedule -> schedule.next(since, now.instant()))
                 .orElse(null);
     }

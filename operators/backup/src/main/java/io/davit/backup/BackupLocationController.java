@@ -57,7 +57,7 @@ public final class BackupLocationController {
             return new CheckResult(locations.check(location), unlisted);
         } catch (RuntimeException e) {
             // Retry, because no event signals that a Secret or a bucket was fixed.
-            throw FailureCause.of(e).retry(location);
+            throw FailureCause.of(e).toRequeueException(location);
         }
     }
 

@@ -57,7 +57,7 @@ final class BackupMetrics {
             Instant observedAt,
             Instant lastVerified,
             @Nullable Duration interval,
-            long missed) {}
+            long missedRunCount) {}
 
     private static final class BackupGauges {
         private volatile Observation observation;
@@ -75,17 +75,18 @@ final class BackupMetrics {
                 interval(backup, now).orElse(null),
                 status.missedRuns());
         String key = Cache.metaNamespaceKeyFunc(backup);
-        backups.computeIfAbsent(key, any -> register(backup.getMetadata(), new BackupGauges(observation))).observation =
-                observation;
+        backups.computeIfAbsent(key, any -> registerGauges(backup.getMetadata(), new BackupGauges(observation)))
+                .observation = observation;
     }
 
     private static Optional<Duration> interval(Backup backup, Instant now) {
-        Optional<CronSchedule> schedule = backup.getSpec().suspend() ? Optional.empty() : BackupSchedules.of(backup);
+        Optional<CronSchedule> schedule =
+                backup.getSpec().suspend() ? Optional.empty() : BackupSchedules.parseSchedule(backup);
         return schedule.flatMap(times ->
                 times.after(now).flatMap(next -> times.after(next).map(after -> Duration.between(next, after))));
     }
 
-    private BackupGauges register(ObjectMeta backup, BackupGauges gauges) {
+    private BackupGauges registerGauges(ObjectMeta backup, BackupGauges gauges) {
         Tags tags = tags(backup.getNamespace(), backup.getName());
         // Register the counters at zero: Prometheus detects no increase in a counter that starts at 1.
         RESULTS.forEach(result -> runCounter(tags, result));
@@ -104,7 +105,7 @@ final class BackupMetrics {
                 observation -> observation.interval() == null
                         ? Double.NaN
                         : observation.interval().toSeconds());
-        Gauge.builder(METRIC_PREFIX + "missed.runs", gauges, each -> value(each, Observation::missed))
+        Gauge.builder(METRIC_PREFIX + "missed.runs", gauges, each -> gaugeValue(each, Observation::missedRunCount))
                 .description("Scheduled runs that missed their start deadline")
                 .tags(tags)
                 .register(registry);
@@ -113,7 +114,7 @@ final class BackupMetrics {
 
     private void registerGauge(
             String name, String description, Tags tags, BackupGauges gauges, ToDoubleFunction<Observation> value) {
-        Gauge.builder(METRIC_PREFIX + name, gauges, each -> value(each, value))
+        Gauge.builder(METRIC_PREFIX + name, gauges, each -> gaugeValue(each, value))
                 .description(description)
                 .baseUnit("seconds")
                 .tags(tags)
@@ -121,7 +122,7 @@ final class BackupMetrics {
                 .register(registry);
     }
 
-    private double value(BackupGauges gauges, ToDoubleFunction<Observation> value) {
+    private double gaugeValue(BackupGauges gauges, ToDoubleFunction<Observation> value) {
         Observation observation = gauges.observation;
         return observation.observedAt().plus(STALE_AFTER).isBefore(clock.instant())
                 ? Double.NaN
@@ -137,7 +138,7 @@ final class BackupMetrics {
         }
         Tags tags =
                 tags(run.getMetadata().getNamespace(), run.getSpec().backupRef().getName());
-        runCounter(tags, result(status)).increment();
+        runCounter(tags, resultTag(status)).increment();
         if (status.startTime() != null && status.completionTime() != null) {
             Timer.builder(METRIC_PREFIX + "run.duration")
                     .description("Duration of backup runs")
@@ -166,7 +167,7 @@ final class BackupMetrics {
                 .register(registry);
     }
 
-    private static String result(BackupRun.Status status) {
+    private static String resultTag(BackupRun.Status status) {
         if (status.failure() != null) {
             return "failed";
         }

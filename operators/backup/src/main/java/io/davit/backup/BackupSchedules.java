@@ -24,7 +24,7 @@ final class BackupSchedules {
     /**
      * @throws Stalled if the schedule is invalid
      */
-    static Optional<CronSchedule> of(Backup backup) {
+    static Optional<CronSchedule> parseSchedule(Backup backup) {
         String text = backup.getSpec().schedule();
         if (text == null) {
             return Optional.empty();
@@ -55,7 +55,7 @@ final class BackupSchedules {
         Backup.Spec spec = backup.getSpec();
         ScheduleDecision.Rules rules =
                 new ScheduleDecision.Rules(spec.suspend(), spec.concurrencyPolicy(), spec.startingDeadlineSeconds());
-        return of(backup)
+        return parseSchedule(backup)
                 .map(schedule -> ScheduleDecision.of(
                         rules,
                         schedule,

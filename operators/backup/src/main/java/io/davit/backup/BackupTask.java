@@ -168,9 +168,9 @@ final class BackupTask {
             BackupRun run, Backup backup, RunQueue.Ticket ticket, Consumer<BackupRun.Status> progress)
             throws InterruptedException {
         RunId id = runId(run);
-        Optional<RunWriter> files = git.begin(backup, id);
+        Optional<RunWriter> files = git.beginExport(backup, id);
         if (files.isPresent()) {
-            return RunStatus.of(write(run, backup, files.get(), 0, progress));
+            return RunStatus.of(writeRun(run, backup, files.get(), 0, progress));
         }
         try (Repository repository = locations.open(backup)) {
             Run storedRun = repository
@@ -194,7 +194,7 @@ final class BackupTask {
                     .findFirst()
                     .map(previous -> DataSummary.of(previous).bytes())
                     .orElse(0L);
-            return write(run, backup, repository.begin(id), expected, progress);
+            return writeRun(run, backup, repository.beginRun(id), expected, progress);
         } catch (RepositoryException e) {
             if (e.reason() != Reason.Exists) {
                 throw e;
@@ -211,32 +211,32 @@ final class BackupTask {
     }
 
     /**
-     * @param expected the size of the previous run's application data; zero if unknown
+     * @param expectedBytes the size of the previous run's application data; zero if unknown
      */
-    private Run write(
-            BackupRun run, Backup backup, RunWriter writer, long expected, Consumer<BackupRun.Status> progress) {
+    private Run writeRun(
+            BackupRun run, Backup backup, RunWriter writer, long expectedBytes, Consumer<BackupRun.Status> progress) {
         Instant started = clock.instant();
         AtomicReference<String> step = new AtomicReference<>("backing up");
         Consumer<Transfer> report =
                 transfer -> progress.accept(RunStatus.of(String.valueOf(step.get()), started, writer, transfer));
         TransferMeter meter = new TransferMeter(clock, report);
-        meter.setExpectedBytes(expected);
+        meter.setExpectedBytes(expectedBytes);
         try (writer) {
-            report.accept(meter.current());
+            report.accept(meter.currentProgress());
             cleanUpSnapshots(backup, runId(run), Optional.empty()); // earlier attempts can no longer commit the run
             CaptureResult captureResult = backupEngine.capture(
                     backup, writer, new CaptureContext(run.getMetadata().getUid(), meter, action -> {
                         step.set(action);
-                        report.accept(meter.current());
+                        report.accept(meter.currentProgress());
                     }));
-            MissingResources.of(captureResult.metadata())
+            MissingResources.read(captureResult.metadata())
                     .forEach(missing -> LOG.warn(
                             "BackupRun {} is partial, without {}: {}",
                             writer.id(),
                             missing.resource(),
                             missing.cause()));
             try {
-                return writer.commit(RunMetadata.of(captureResult, run));
+                return writer.commit(RunMetadata.build(captureResult, run));
             } catch (RepositoryException e) {
                 if (e.reason() != Reason.Unavailable) { // otherwise the commit may have succeeded
                     Capture.abort(api, captureResult, backup.getMetadata().getNamespace(), e);
@@ -247,9 +247,9 @@ final class BackupTask {
     }
 
     /** Cleans up the volume snapshots that an interrupted attempt may have left. */
-    private void cleanUpSnapshots(Backup backup, RunId id, Optional<Run> copy) {
+    private void cleanUpSnapshots(Backup backup, RunId id, Optional<Run> committedRun) {
         if (Capture.hasVolumes(backup)) {
-            UncommittedSnapshots.commitOrDelete(api, id, copy);
+            UncommittedSnapshots.commitOrDelete(api, id, committedRun);
         }
     }
 

@@ -68,10 +68,11 @@ public final class OrphanedPodCleaner implements AutoCloseable {
         try {
             if (ExecPods.requester(pod).filter(this::isFinished).isPresent()) {
                 client.resource(pod).withGracePeriod(0).delete();
-                LOG.info("Deleted leftover {}", ExecPods.container(pod, null));
+                LOG.info("Deleted leftover {}", ExecPods.resolveContainer(pod, null));
             }
         } catch (KubernetesClientException e) {
-            LOG.warn("Could not delete leftover {}: {}", ExecPods.container(pod, null), FailureCause.describe(e));
+            LOG.warn(
+                    "Could not delete leftover {}: {}", ExecPods.resolveContainer(pod, null), FailureCause.describe(e));
         }
     }
 

@@ -55,7 +55,7 @@ public final class RestoreController {
     void history(Restore resource) {
         try {
             if (resource.getStatus() != null && resource.getStatus().completionTime() != null) {
-                history.record(resource);
+                history.getOrCreateRecord(resource);
             }
         } catch (KubernetesClientException e) {
             LOG.warn("Could not record {}: {}", Resources.describe(resource), FailureCause.describe(e));

@@ -66,7 +66,7 @@ final class RetentionTask {
     /** Opens the Backup's location and applies retention. */
     RunOwnership.Notice applyRetention(Backup backup) {
         if (git.usesGit(backup)) {
-            UnstoredRunCleaner.of(runs(backup), clock.instant()).forEach(api::delete);
+            UnstoredRunCleaner.selectForDeletion(runs(backup), clock.instant()).forEach(api::delete);
             return RunOwnership.Notice.NONE;
         }
         try (Repository repository = locations.open(backup)) {
@@ -112,7 +112,7 @@ final class RetentionTask {
         String namespace = backup.getMetadata().getNamespace();
         List<BackupRun> runs = runs(backup);
         if (repository.isReadOnly()) {
-            UnstoredRunCleaner.of(runs, now).forEach(api::delete);
+            UnstoredRunCleaner.selectForDeletion(runs, now).forEach(api::delete);
             return RunOwnership.Notice.NONE;
         }
         String series = namespace + "/" + backup.getMetadata().getName();
@@ -122,7 +122,7 @@ final class RetentionTask {
         } finally {
             storedRuns.refresh(namespace, backup.getSpec().locationRef(), repository, series);
         }
-        UnstoredRunCleaner.of(runs, now).forEach(api::delete);
+        UnstoredRunCleaner.selectForDeletion(runs, now).forEach(api::delete);
         garbageCollector.collect(namespace, backup.getSpec().locationRef(), repository);
         cleanUpSnapshots(series, runs, repository, now);
         return notice;
@@ -137,13 +137,14 @@ final class RetentionTask {
                 .forEach(storedRun -> requestStatusRefresh(run, storedRun)));
         RunOwnership ownership = RunOwnership.of(
                 stored,
-                repository.cluster(stored).orElseThrow(),
+                repository.clusterId(stored).orElseThrow(),
                 backup.getSpec().takeover(),
                 storedRun -> runs.stream().anyMatch(run -> RunMetadata.belongsTo(storedRun, run)));
         List<Run> expired = RetentionPolicy.of(backup.getSpec(), BackupSchedules.zone(backup))
-                .expiredRuns(ownership.owned(), now);
+                .expiredRuns(ownership.ownedRuns(), now);
         for (Run storedRun : new RunDeleter(api)
-                .withoutRunsInUse(VolumeCoverage.withoutLastVolumeBackups(expired, ownership.owned(), repository))) {
+                .withoutRunsInUse(
+                        VolumeCoverage.withoutLastVolumeBackups(expired, ownership.ownedRuns(), repository))) {
             if (repository.isLocked(storedRun.id())) {
                 LOG.debug("Keeping expired run {}, because its location denies deleting it", storedRun.id());
                 continue;
@@ -153,7 +154,7 @@ final class RetentionTask {
             repository.delete(storedRun.id());
             LOG.info("Deleted expired run {} of Backup {}", storedRun.id(), series);
         }
-        return ownership.notice();
+        return ownership.foreignRunsNotice();
     }
 
     /** Has a BackupRun reload its status if a later verification has had another result. */
@@ -183,7 +184,7 @@ final class RetentionTask {
                 .filter(BackupSchedules::isInProgress)
                 .map(run -> run.getMetadata().getName())
                 .collect(Collectors.toSet());
-        UncommittedSnapshots.runs(api, series, now.minus(DAY)).stream()
+        UncommittedSnapshots.findAffectedRuns(api, series, now.minus(DAY)).stream()
                 .filter(run -> !deleting.contains(run.name()))
                 .forEach(run -> UncommittedSnapshots.commitOrDelete(api, run, repository.run(repository.resolve(run))));
     }

@@ -49,7 +49,7 @@ public final class RunDeleter {
         return runs.stream()
                 .filter(run -> !restored.contains(run.id())
                         && !restored.contains(run.id().unqualified()))
-                .filter(run -> Capture.snapshots(run).stream()
+                .filter(run -> Capture.snapshotContentNames(run).stream()
                         .noneMatch(content -> SnapshotRestorer.hasPendingPvc(api, content)))
                 .toList();
     }

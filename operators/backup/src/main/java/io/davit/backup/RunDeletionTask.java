@@ -116,11 +116,14 @@ final class RunDeletionTask {
             checkpoint.accept(request.getStatus());
         }
         deleter.delete(repository, run);
-        return owned || Capture.snapshots(run).isEmpty()
+        return owned || Capture.snapshotContentNames(run).isEmpty()
                 ? List.of()
                 : List.of("these VolumeSnapshotContents may remain in the cluster that wrote the run: "
                         + String.join(
-                                ", ", Capture.snapshots(run).stream().sorted().toList()));
+                                ", ",
+                                Capture.snapshotContentNames(run).stream()
+                                        .sorted()
+                                        .toList()));
     }
 
     private static Optional<Instant> recordedRunStartTime(BackupRunDeletion request) {
@@ -151,13 +154,14 @@ final class RunDeletionTask {
     }
 
     private boolean isOwned(Run run, Repository repository) {
-        String cluster = repository.cluster(repository.runs(run.id().series())).orElseThrow();
+        String cluster =
+                repository.clusterId(repository.runs(run.id().series())).orElseThrow();
         return RunOwnership.of(
                         List.of(run),
                         cluster,
                         null,
                         each -> deleter.backupRun(each).isPresent())
-                .foreign()
+                .foreignRuns()
                 .isEmpty();
     }
 

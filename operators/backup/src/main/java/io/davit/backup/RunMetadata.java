@@ -9,43 +9,43 @@ import tools.jackson.databind.node.ObjectNode;
 final class RunMetadata {
 
     /** The field that holds all metadata except that of the capture. */
-    private static final String RUN = "run";
+    private static final String RUN_FIELD = "run";
 
-    private static final String UID = "uid";
-    private static final String OBJECTS = "objects";
-    private static final String REVISION = "revision";
-    private static final String SKEW = "skew";
+    private static final String UID_FIELD = "uid";
+    private static final String OBJECTS_FIELD = "objects";
+    private static final String REVISION_FIELD = "revision";
+    private static final String SKEW_FIELD = "skew";
 
     private RunMetadata() {}
 
-    static ObjectNode of(CaptureResult captureResult, BackupRun run) {
+    static ObjectNode build(CaptureResult captureResult, BackupRun run) {
         ObjectNode metadata = captureResult.metadata().deepCopy();
-        ObjectNode runNode = metadata.putObject(RUN);
-        runNode.put(UID, run.getMetadata().getUid());
-        runNode.put(OBJECTS, captureResult.objectCount());
-        runNode.put(SKEW, captureResult.skew());
-        captureResult.revision().ifPresent(revision -> runNode.put(REVISION, revision));
+        ObjectNode runNode = metadata.putObject(RUN_FIELD);
+        runNode.put(UID_FIELD, run.getMetadata().getUid());
+        runNode.put(OBJECTS_FIELD, captureResult.objectCount());
+        runNode.put(SKEW_FIELD, captureResult.skew());
+        captureResult.revision().ifPresent(revision -> runNode.put(REVISION_FIELD, revision));
         return metadata;
     }
 
     static boolean belongsTo(Run storedRun, BackupRun run) {
         return storedRun
                 .metadata()
-                .path(RUN)
-                .path(UID)
+                .path(RUN_FIELD)
+                .path(UID_FIELD)
                 .asString("")
                 .equals(run.getMetadata().getUid());
     }
 
     static long objectCount(Run run) {
-        return run.metadata().path(RUN).path(OBJECTS).asLong(0);
+        return run.metadata().path(RUN_FIELD).path(OBJECTS_FIELD).asLong(0);
     }
 
     static long skew(Run run) {
-        return run.metadata().path(RUN).path(SKEW).asLong(0);
+        return run.metadata().path(RUN_FIELD).path(SKEW_FIELD).asLong(0);
     }
 
     static String revision(Run run) {
-        return run.metadata().path(RUN).path(REVISION).asString("");
+        return run.metadata().path(RUN_FIELD).path(REVISION_FIELD).asString("");
     }
 }

@@ -71,7 +71,7 @@ final class RunStatus {
     static Status of(Run run) {
         return of(
                 summary(run)
-                        + (run.isPartial() ? ", " + MissingResources.summary(MissingResources.of(run)) : "")
+                        + (run.isPartial() ? ", " + MissingResources.summary(MissingResources.read(run)) : "")
                         + omittedVolumes(run),
                 run,
                 run.verification().map(Verification::time).orElse(run.completed()));
@@ -82,7 +82,7 @@ final class RunStatus {
         Optional<Verification> partial =
                 run.verification().filter(verification -> verification.unrestorableCount() > 0);
         DataSummary data = DataSummary.of(run);
-        List<String> warnings = RunWarnings.of(run);
+        List<String> warnings = RunWarnings.read(run);
         return new Status(
                 progress,
                 truncateToSeconds(run.started()),
@@ -92,7 +92,7 @@ final class RunStatus {
                 run.storedBytes(),
                 revision.isEmpty() ? null : revision,
                 RunMetadata.skew(run),
-                run.verification().map(RunStatus::of).orElse(null),
+                run.verification().map(RunStatus::toVerificationStatus).orElse(null),
                 null,
                 partial.map(Verification::unrestorableCount).orElse(null),
                 partial.map(verification -> verification.unrestorableObjects().stream()
@@ -100,8 +100,8 @@ final class RunStatus {
                                 .toList())
                         .orElse(null),
                 null,
-                run.isPartial() ? MissingResources.of(run) : null,
-                zeroToNull(data.volumes()),
+                run.isPartial() ? MissingResources.read(run) : null,
+                zeroToNull(data.volumeCount()),
                 zeroToNull(data.omittedVolumes()),
                 zeroToNull(RunWarnings.count(run)),
                 warnings.isEmpty() ? null : warnings,
@@ -112,7 +112,7 @@ final class RunStatus {
         return count == 0 ? null : count;
     }
 
-    private static BackupRun.Verification of(Verification verification) {
+    private static BackupRun.Verification toVerificationStatus(Verification verification) {
         return new BackupRun.Verification(
                 truncateToSeconds(verification.time()),
                 verification.passed(),

@@ -23,7 +23,7 @@ final class UnstoredRunCleaner {
     /**
      * @param runs the runs of one Backup
      */
-    static List<BackupRun> of(List<BackupRun> runs, Instant now) {
+    static List<BackupRun> selectForDeletion(List<BackupRun> runs, Instant now) {
         List<BackupRun> finished = runs.stream()
                 .filter(UnstoredRunCleaner::hasNoStoredBackup)
                 .sorted(Comparator.comparing(UnstoredRunCleaner::endTime).reversed())

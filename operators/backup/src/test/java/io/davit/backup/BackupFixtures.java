@@ -11,7 +11,7 @@ public final class BackupFixtures {
     private BackupFixtures() {}
 
     /** One in the namespace {@code default}. */
-    public static Backup of(Source... sources) {
+    public static Backup backupOf(Source... sources) {
         Backup backup = new Backup();
         backup.setMetadata(new ObjectMetaBuilder()
                 .withNamespace("default")

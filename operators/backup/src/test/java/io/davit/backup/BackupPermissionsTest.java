@@ -127,7 +127,7 @@ class BackupPermissionsTest {
                 Duration.ofSeconds(2),
                 new Settings.Retry(Duration.ofMillis(20), Duration.ofMillis(100), 2),
                 Optional.empty(),
-                ControllerTokens.SHARED);
+                ControllerTokens.NONE);
         return new OperatorCluster(
                 "rights",
                 client,

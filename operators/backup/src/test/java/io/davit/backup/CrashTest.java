@@ -208,7 +208,7 @@ class CrashTest {
             Duration timeout) {
         KubernetesJson json = new KubernetesJson();
         KubernetesClient client =
-                ClientVariant.of(server.client("admin"), "crash", new CrashingInterceptor(crashPoint));
+                ClientVariant.derive(server.client("admin"), "crash", new CrashingInterceptor(crashPoint));
         BackupOperators operators = BackupOperators.of(
                 client,
                 ClusterClient.of(client, timeout),
@@ -227,7 +227,7 @@ class CrashTest {
                 Duration.ofSeconds(1),
                 new Settings.Retry(Duration.ofMillis(20), Duration.ofMillis(100), 2),
                 Optional.empty(),
-                ControllerTokens.SHARED);
+                ControllerTokens.NONE);
         return new OperatorCluster(
                 "crash",
                 client,

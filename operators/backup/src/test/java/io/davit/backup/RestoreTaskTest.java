@@ -60,7 +60,7 @@ class RestoreTaskTest {
     }
 
     @Test
-    void aRestoreWithoutASelectedRunReadsNone() {
+    void aRestoreReadsNoRunUntilOneIsSelected() {
         assertThat(RestoreTask.selectedRun(restore("backup: nightly", ""))).isEmpty();
     }
 }

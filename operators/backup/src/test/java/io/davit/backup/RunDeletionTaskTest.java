@@ -109,7 +109,7 @@ class RunDeletionTaskTest {
     @BeforeEach
     void open() throws IOException {
         InstantSource clock = InstantSource.system();
-        byte[] key = KeyEncryptionKey.random();
+        byte[] key = KeyEncryptionKey.generateKeyBytes();
         DefaultLocation defaultLocation = new DefaultLocation(folder, Files.write(folder.resolve("key"), key));
         repository = Repository.open(new FileBlobStore(folder.resolve("own")), KeyEncryptionKey.of(key), clock);
         LocationResolver locations =
@@ -187,7 +187,7 @@ class RunDeletionTaskTest {
             steps.set(step);
             assertThatThrownBy(() -> task.delete(request, request::setStatus)).hasMessage("interrupted");
             assertThat(repository.newestVerified(SERIES, _ -> {})).isPresent();
-            assertThat(repository.problems()).isEmpty();
+            assertThat(repository.findCorruption()).isEmpty();
 
             steps.set(Integer.MAX_VALUE);
             assertThat(outcome(request)).isEqualTo("Deleted");
@@ -271,7 +271,7 @@ class RunDeletionTaskTest {
     }
 
     @Test
-    void deletesACorruptRunOnlyWithExplicitIntent() throws IOException {
+    void deletesACorruptRunOnlyIfClusterIsSetToUnknown() throws IOException {
         run("corrupt");
         try (Stream<Path> manifests = Files.list(folder.resolve("own/runs"))) {
             Files.write(manifests.findFirst().orElseThrow(), new byte[100]);
@@ -283,7 +283,7 @@ class RunDeletionTaskTest {
                 .singleElement()
                 .asString()
                 .contains("were not deleted");
-        assertThat(repository.problems()).isEmpty();
+        assertThat(repository.findCorruption()).isEmpty();
     }
 
     @Test

@@ -22,7 +22,7 @@ public final class RunFixtures {
     public static Run writeVerifiedRun(
             Repository repository, String cluster, String series, String name, ObjectNode metadata) {
         try (RunWriter writer =
-                repository.forCluster(_ -> new Origin(cluster, 0)).begin(new RunId(series, name))) {
+                repository.forCluster(_ -> new Origin(cluster, 0)).beginRun(new RunId(series, name))) {
             writer.add("data", name.getBytes(StandardCharsets.UTF_8));
             Run run = writer.commit(metadata);
             repository.recordVerification(run.id(), new Verification(run.completed(), true, 1, "intact"));

@@ -31,7 +31,7 @@ class RunQueueTest {
     }
 
     @Test
-    void theHungRunsOfOneNamespaceBlockNoOther() {
+    void hungRunsDoNotBlockOtherNamespaces() {
         for (int i = 0; i < 4; i++) {
             startRun("shop");
             now = now.plus(RunQueue.STALL_TIMEOUT);

@@ -27,9 +27,9 @@ class RunStatusTest {
         assertThat(RunStatus.verifiedCondition(early.getStatus()).getReason()).isEqualTo("Progressing");
         assertThat(RunStatus.isSuccessful(files)).isTrue();
         assertThat(RunStatus.isSuccessful(early)).isFalse();
-        assertThat(UnstoredRunCleaner.of(List.of(files, early), END.plus(Duration.ofDays(6))))
+        assertThat(UnstoredRunCleaner.selectForDeletion(List.of(files, early), END.plus(Duration.ofDays(6))))
                 .isEmpty();
-        assertThat(UnstoredRunCleaner.of(List.of(files, early), END.plus(Duration.ofDays(8))))
+        assertThat(UnstoredRunCleaner.selectForDeletion(List.of(files, early), END.plus(Duration.ofDays(8))))
                 .containsExactly(files);
     }
 }

@@ -91,14 +91,14 @@ final class SmallHeapTest {
             try (KubernetesClient client = Connections.connect(config, json).build();
                     Repository repository = Repository.open(
                             new FileBlobStore(Path.of(arguments[1])),
-                            KeyEncryptionKey.of(KeyEncryptionKey.random()),
+                            KeyEncryptionKey.of(KeyEncryptionKey.generateKeyBytes()),
                             Clock.systemUTC())) {
                 BackupEngine backupEngine = new ClusterBackupEngine(
                         client, ClusterClient.of(client, Duration.ofMinutes(1)), Clock.systemUTC());
-                try (RunWriter writer = repository.begin(id)) {
+                try (RunWriter writer = repository.beginRun(id)) {
                     writer.commit(backupEngine
                             .capture(
-                                    BackupFixtures.of(BackupFixtures.namespace("default")),
+                                    BackupFixtures.backupOf(BackupFixtures.namespace("default")),
                                     writer,
                                     CaptureContext.of(_ -> {}))
                             .metadata());

@@ -137,7 +137,7 @@ class UnavailableResourceTest {
     private static InMemoryRun backUp(KubernetesClient client, ClusterClient api) {
         InMemoryRun run = new InMemoryRun();
         run.commit(new Capture(client, api)
-                .captureStandalone(BackupFixtures.of(BackupFixtures.namespace("default")), run, any -> {})
+                .captureStandalone(BackupFixtures.backupOf(BackupFixtures.namespace("default")), run, any -> {})
                 .metadata());
         return run;
     }

@@ -125,8 +125,8 @@ class VolumeFilesTest {
     }
 
     private String run(String script) throws IOException {
-        try (RunningCommand running =
-                RunningCommand.start(client, ExecPods.container(app(), null), List.of("sh", "-c", script), false)) {
+        try (RunningCommand running = RunningCommand.start(
+                client, ExecPods.resolveContainer(app(), null), List.of("sh", "-c", script), false)) {
             return new String(running.output().readAllBytes(), StandardCharsets.UTF_8).strip();
         }
     }
@@ -134,7 +134,7 @@ class VolumeFilesTest {
     private InMemoryRun backUp(Backup.Source... sources) {
         InMemoryRun run = new InMemoryRun();
         run.commit(new Capture(client, api)
-                .captureStandalone(BackupFixtures.of(sources), run, any -> {})
+                .captureStandalone(BackupFixtures.backupOf(sources), run, any -> {})
                 .metadata());
         return run;
     }

@@ -153,9 +153,10 @@ class VolumeSnapshotsTest {
         InMemoryRun lost = new InMemoryRun();
         capture.captureStandalone(backup, lost, any -> {});
         driver.join();
-        assertThat(UncommittedSnapshots.runs(api, "shop/nightly", Instant.EPOCH))
+        assertThat(UncommittedSnapshots.findAffectedRuns(api, "shop/nightly", Instant.EPOCH))
                 .isEmpty();
-        assertThat(UncommittedSnapshots.runs(api, "shop/nightly", TOMORROW)).containsExactly(lost.id());
+        assertThat(UncommittedSnapshots.findAffectedRuns(api, "shop/nightly", TOMORROW))
+                .containsExactly(lost.id());
 
         UncommittedSnapshots.commitOrDelete(api, new RunId("shop/nightly", "other"), Optional.empty());
         assertThat(read(api, GROUP + "/volumesnapshotcontents").path("items")).hasSize(1);
@@ -184,7 +185,7 @@ class VolumeSnapshotsTest {
                      "metadata":{"name":"fast"},"driver":"disks.example.com","deletionPolicy":"Delete"}""");
             Capture capture = new Capture(client, api);
             CompletableFuture<Void> first = CompletableFuture.runAsync(() -> completeFirstSnapshot(api));
-            Backup incomplete = BackupFixtures.of(
+            Backup incomplete = BackupFixtures.backupOf(
                     BackupFixtures.volume("shop", "files"),
                     BackupFixtures.command(new Backup.Command(
                             "none", "shop", new LabelSelector(), null, null, null, List.of("true"), null)));
@@ -194,9 +195,12 @@ class VolumeSnapshotsTest {
             assertThat(read(api, GROUP + "/volumesnapshotcontents").path("items"))
                     .isEmpty();
             assertThatThrownBy(() -> capture.captureStandalone(
-                            BackupFixtures.of(BackupFixtures.volume("shop", "none")), new InMemoryRun(), any -> {}))
+                            BackupFixtures.backupOf(BackupFixtures.volume("shop", "none")),
+                            new InMemoryRun(),
+                            any -> {}))
                     .hasMessageContaining("PersistentVolumeClaim shop/none does not exist");
-            Backup backup = BackupFixtures.of(BackupFixtures.namespace("shop"), BackupFixtures.volume("shop", "files"));
+            Backup backup =
+                    BackupFixtures.backupOf(BackupFixtures.namespace("shop"), BackupFixtures.volume("shop", "files"));
             backup.getMetadata().setNamespace("shop");
             captureWithoutCommit(api, capture, backup);
             InMemoryRun run = new InMemoryRun();
@@ -206,7 +210,8 @@ class VolumeSnapshotsTest {
             driver.join();
             run.commit(captureResult.metadata());
             UncommittedSnapshots.commitOrDelete(api, run.id(), Optional.of(run.run()));
-            assertThat(UncommittedSnapshots.runs(api, "shop/nightly", TOMORROW)).isEmpty();
+            assertThat(UncommittedSnapshots.findAffectedRuns(api, "shop/nightly", TOMORROW))
+                    .isEmpty();
 
             assertThat(read(api, GROUP + "/volumesnapshots").path("items")).isEmpty();
             assertThat(read(api, GROUP + "/volumesnapshotcontents/made")

@@ -50,7 +50,7 @@ final class DeltaRecorder {
     private final LocationResolver locations;
     private final EtcdMetrics meters;
     private final InstantSource clock;
-    private final Map<String, Settings> current = new ConcurrentHashMap<>();
+    private final Map<String, Settings> currentSettings = new ConcurrentHashMap<>();
 
     DeltaRecorder(EtcdClientFactory factory, LocationResolver locations, EtcdMetrics meters, InstantSource clock) {
         this.factory = factory;
@@ -77,7 +77,7 @@ final class DeltaRecorder {
 
     /** Stops the schedule's running recording if its settings differ. */
     void configure(EtcdSnapshotSchedule schedule, Settings settings) {
-        current.put(Cache.metaNamespaceKeyFunc(schedule), settings);
+        currentSettings.put(Cache.metaNamespaceKeyFunc(schedule), settings);
     }
 
     /** Records until the settings change or a new snapshot is needed. Any other cause of termination is thrown. */
@@ -92,7 +92,7 @@ final class DeltaRecorder {
                     .filter(Run::isVerified)
                     .findFirst();
             if (newest.isEmpty()) {
-                return needsSnapshot(null, "change recording needs a verified snapshot");
+                return needsSnapshotStatus(null, "change recording needs a verified snapshot");
             }
             SnapshotMetadata snapshot = SnapshotMetadata.of(newest.get());
             ChangeLog changeLog = EtcdSnapshotRepository.changeLog(repository, newest.get());
@@ -100,7 +100,7 @@ final class DeltaRecorder {
                     namespace, Objects.requireNonNull(schedule.getSpec().etcd()))) {
                 return member.status().clusterId() == snapshot.clusterId()
                         ? recordChanges(schedule, settings, member, changeLog, snapshot.revision(), progress)
-                        : needsSnapshot(
+                        : needsSnapshotStatus(
                                 snapshot.revision(),
                                 "etcd at %s has a different cluster ID than the last snapshot"
                                         .formatted(member.endpoint()));
@@ -108,7 +108,9 @@ final class DeltaRecorder {
         } catch (EtcdException | RepositoryException | BackupException e) {
             // Until recording resumes, new changes exist only in etcd.
             FailureCause failureCause = SnapshotTask.failureCause(e);
-            throw failureCause.retry(schedule).retryAfter(failureCause.passes() ? RETRY_DELAY : CHECK_INTERVAL);
+            throw failureCause
+                    .toRequeueException(schedule)
+                    .retryAfter(failureCause.passes() ? RETRY_DELAY : CHECK_INTERVAL);
         }
     }
 
@@ -121,7 +123,7 @@ final class DeltaRecorder {
             Consumer<RecorderStatus> progress)
             throws InterruptedException {
         if (changeLog.isClosed()) {
-            return needsSnapshot(snapshot, "etcd's history has diverged since the last snapshot");
+            return needsSnapshotStatus(snapshot, "etcd's history has diverged since the last snapshot");
         }
         long end = changeLog.lastRevision().orElse(0L);
         String lost = "";
@@ -132,7 +134,7 @@ final class DeltaRecorder {
             } catch (EtcdException e) {
                 if (e.reason() == Reason.WentBack) {
                     changeLog.close();
-                    return needsSnapshot(Math.max(end, snapshot), String.valueOf(e.getMessage()));
+                    return needsSnapshotStatus(Math.max(end, snapshot), String.valueOf(e.getMessage()));
                 }
                 if (e.reason() != Reason.Compacted && e.reason() != Reason.Gap) {
                     throw e;
@@ -144,10 +146,10 @@ final class DeltaRecorder {
                         lost);
             }
         }
-        return needsSnapshot(Math.max(changeLog.lastRevision().orElse(0L), snapshot), lost);
+        return needsSnapshotStatus(Math.max(changeLog.lastRevision().orElse(0L), snapshot), lost);
     }
 
-    private RecorderStatus needsSnapshot(@Nullable Long restorable, String reason) {
+    private RecorderStatus needsSnapshotStatus(@Nullable Long restorable, String reason) {
         return new RecorderStatus(restorable, clock.instant(), reason);
     }
 
@@ -169,13 +171,13 @@ final class DeltaRecorder {
                 lastReportTime = System.nanoTime();
                 progress.accept(now);
             }
-            if (!settings.equals(current.get(Cache.metaNamespaceKeyFunc(schedule)))) {
+            if (!settings.equals(currentSettings.get(Cache.metaNamespaceKeyFunc(schedule)))) {
                 return now;
             }
             if (!clock.instant().isBefore(lastCheck.plus(CHECK_INTERVAL))) {
                 lastCheck = clock.instant();
                 if (changeLog.isClosed()) {
-                    return needsSnapshot(
+                    return needsSnapshotStatus(
                             recorder.writtenRevision(), "the recorded changes do not match the last snapshot");
                 }
             }

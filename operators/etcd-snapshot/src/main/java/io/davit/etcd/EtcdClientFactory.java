@@ -31,7 +31,7 @@ final class EtcdClientFactory {
 
     /** Returns the first member that responds and has caught up with its cluster. */
     MemberClient firstHealthyMember(String namespace, EtcdConnection etcd) {
-        List<MemberClient> members = members(namespace, etcd);
+        List<MemberClient> members = memberClients(namespace, etcd);
         List<EtcdException> problems = new ArrayList<>();
         Optional<MemberClient> client =
                 members.stream().filter(member -> tryCatchUp(member, problems)).findFirst();
@@ -58,8 +58,8 @@ final class EtcdClientFactory {
     }
 
     /** Returns a client for each configured endpoint, without sending a request. */
-    List<MemberClient> members(String namespace, EtcdConnection etcd) {
-        Map<String, String> secret = secret(namespace, etcd.secretRef());
+    List<MemberClient> memberClients(String namespace, EtcdConnection etcd) {
+        Map<String, String> secret = readSecretData(namespace, etcd.secretRef());
         EtcdTls tls = secret.containsKey("ca.crt")
                 ? EtcdTls.of(bytes(secret, "ca.crt"), bytes(secret, "tls.crt"), bytes(secret, "tls.key"))
                 : null;
@@ -76,7 +76,7 @@ final class EtcdClientFactory {
         }
     }
 
-    private Map<String, String> secret(String namespace, @Nullable LocalObjectReference reference) {
+    private Map<String, String> readSecretData(String namespace, @Nullable LocalObjectReference reference) {
         if (reference == null) {
             return Map.of();
         }

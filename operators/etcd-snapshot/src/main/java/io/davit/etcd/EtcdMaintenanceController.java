@@ -44,7 +44,7 @@ public final class EtcdMaintenanceController {
         Instant last = before == null ? null : before.lastDefragmentTime();
         List<MemberClient> members = List.of();
         try {
-            members = factory.members(maintenance.getMetadata().getNamespace(), spec.etcd());
+            members = factory.memberClients(maintenance.getMetadata().getNamespace(), spec.etcd());
             long floor = Quantity.getAmountInBytes(
                             spec.defragmentAbove() == null ? DEFAULT_DEFRAGMENT_THRESHOLD : spec.defragmentAbove())
                     .longValue();
@@ -61,7 +61,7 @@ public final class EtcdMaintenanceController {
                     result.members().stream()
                             .map(EtcdMaintenanceController::toMemberStatus)
                             .toList(),
-                    result.defragmented() == 0 ? last : clock.instant().truncatedTo(ChronoUnit.SECONDS));
+                    result.defragmentedCount() == 0 ? last : clock.instant().truncatedTo(ChronoUnit.SECONDS));
         } catch (EtcdException e) {
             throw SnapshotTask.logAndTranslate(e, maintenance);
         } finally {
@@ -80,7 +80,7 @@ public final class EtcdMaintenanceController {
                         "QuotaTooSmall",
                         "etcd has reached its quota, and nearly all of its database is in use: raise --quota-backend-bytes, or delete objects",
                         true)
-                .retry(maintenance)
+                .toRequeueException(maintenance)
                 .retryAfter(INTERVAL);
     }
 
@@ -91,7 +91,7 @@ public final class EtcdMaintenanceController {
                 observedMember.status().version(),
                 observedMember.status().isLeader(),
                 observedMember.status().size() >> 20,
-                observedMember.status().reclaimable() >> 20);
+                observedMember.status().reclaimableBytes() >> 20);
     }
 
     @Reported

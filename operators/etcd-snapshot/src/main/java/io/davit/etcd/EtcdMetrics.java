@@ -70,10 +70,11 @@ final class EtcdMetrics {
     }
 
     private ScheduleGauges gaugesFor(EtcdSnapshotSchedule schedule) {
-        return schedules.computeIfAbsent(Cache.metaNamespaceKeyFunc(schedule), _ -> register(schedule.getMetadata()));
+        return schedules.computeIfAbsent(
+                Cache.metaNamespaceKeyFunc(schedule), _ -> registerGauges(schedule.getMetadata()));
     }
 
-    private ScheduleGauges register(ObjectMeta schedule) {
+    private ScheduleGauges registerGauges(ObjectMeta schedule) {
         ScheduleGauges gauges = new ScheduleGauges();
         Tags tags = tags(schedule.getNamespace(), schedule.getName());
         // Register the counters at zero, because Prometheus sees no increase in a counter that starts at 1.
@@ -116,7 +117,7 @@ final class EtcdMetrics {
     void recordFinished(EtcdSnapshot snapshot, EtcdSnapshot.Status status) {
         LocalObjectReference schedule = snapshot.getSpec().scheduleRef();
         Tags tags = tags(snapshot.getMetadata().getNamespace(), schedule == null ? "" : schedule.getName());
-        snapshotCounter(tags, result(status)).increment();
+        snapshotCounter(tags, resultTag(status)).increment();
         if (status.startTime() != null && status.completionTime() != null) {
             Timer.builder(METRIC_PREFIX + "snapshot.duration")
                     .description("Duration of snapshots")
@@ -133,7 +134,7 @@ final class EtcdMetrics {
                 .register(registry);
     }
 
-    private static String result(EtcdSnapshot.Status status) {
+    private static String resultTag(EtcdSnapshot.Status status) {
         if (status.failure() != null) {
             return "failed";
         }

@@ -42,42 +42,42 @@ public final class EtcdRestoreController {
     EtcdRestore.Status restore(EtcdRestore restore, TaskContext<EtcdRestore.Status> task) {
         EtcdRestore.Status result =
                 restore.getSpec().etcd() == null ? recoverQuorum(restore, task) : replaceMember(restore);
-        history.record(restore, result);
+        history.recordResult(restore, result);
         return result;
     }
 
     private EtcdRestore.Status recoverQuorum(EtcdRestore restore, TaskContext<EtcdRestore.Status> task) {
         try {
             return new TaskRetries<>(task, clock).run(restore, () -> {
-                Optional<EtcdRestore.Status> previous = history.find(restore, now());
+                Optional<EtcdRestore.Status> previous = history.findPreviousResult(restore, now());
                 return previous.isPresent()
                         ? previous.get()
-                        : completed(quorumRecovery.rebuild(restore, task::checkpoint));
+                        : completedStatus(quorumRecovery.rebuildCluster(restore, task::checkpoint));
             });
         } catch (Stalled e) {
-            return failure(restore.getStatus(), FailureCause.of(e));
+            return failedStatus(restore.getStatus(), FailureCause.of(e));
         }
     }
 
     /** Replaces a member. Waits indefinitely for the new member to be started. */
     private EtcdRestore.Status replaceMember(EtcdRestore restore) {
         try {
-            Optional<EtcdRestore.Status> previous = history.find(restore, now());
+            Optional<EtcdRestore.Status> previous = history.findPreviousResult(restore, now());
             if (previous.isPresent()) {
                 return previous.get();
             }
             String name = restore.getSpec().members().getFirst().name();
-            return completed(
+            return completedStatus(
                     new EtcdRestore.Status(replacement.replace(restore), null, null, List.of(name), null, null));
         } catch (Waiting e) {
             throw e;
         } catch (IOException | RuntimeException e) {
             FailureCause failureCause = FailureCause.of(e);
             if (failureCause.passes()) {
-                throw failureCause.retry(restore);
+                throw failureCause.toRequeueException(restore);
             }
             failureCause.logFailure(restore);
-            return failure(restore.getStatus(), failureCause);
+            return failedStatus(restore.getStatus(), failureCause);
         }
     }
 
@@ -85,12 +85,12 @@ public final class EtcdRestoreController {
         return clock.instant().truncatedTo(ChronoUnit.SECONDS);
     }
 
-    private EtcdRestore.Status completed(EtcdRestore.Status status) {
+    private EtcdRestore.Status completedStatus(EtcdRestore.Status status) {
         return new EtcdRestore.Status(
                 status.progress(), status.snapshot(), status.revision(), status.members(), now(), null);
     }
 
-    private EtcdRestore.Status failure(EtcdRestore.@Nullable Status before, FailureCause failureCause) {
+    private EtcdRestore.Status failedStatus(EtcdRestore.@Nullable Status before, FailureCause failureCause) {
         Failure failure = new Failure(now(), failureCause.reason(), failureCause.message());
         String progress = "failed: " + failureCause.message();
         return before == null
@@ -114,14 +114,14 @@ public final class EtcdRestoreController {
                 .filter(status -> status.failure() == null
                         ? status.completionTime() != null
                         : resource.getMetadata().getGeneration() == 1)
-                .ifPresent(status -> history.record(resource, status));
+                .ifPresent(status -> history.recordResult(resource, status));
     }
 
     @Reported
     Optional<EtcdRestore.Status> status(EtcdRestore resource, TaskState<EtcdRestore.Status> restore) {
         return restore.failure()
                 .filter(_ -> restore.status().map(EtcdRestore.Status::failure).isEmpty())
-                .map(cause -> failure(
+                .map(cause -> failedStatus(
                         restore.status().orElse(null), new FailureCause(cause.reason(), cause.message(), false)))
                 .or(restore::status)
                 .map(status -> restore.failedAttempts() == 0 ? status : status.withRestarts(restore.failedAttempts()));

@@ -68,7 +68,7 @@ public final class EtcdSnapshotScheduleController {
 
     @Check
     void schedule(EtcdSnapshotSchedule schedule) {
-        cron(schedule);
+        parseCron(schedule);
     }
 
     @Related
@@ -123,7 +123,7 @@ public final class EtcdSnapshotScheduleController {
                 .map(time -> {
                     EtcdSnapshotSchedule.Spec spec = schedule.getSpec();
                     EtcdSnapshot snapshot = new EtcdSnapshot();
-                    snapshot.getMetadata().setName(name(schedule, TimeSuffix.of(time)));
+                    snapshot.getMetadata().setName(name(schedule, TimeSuffix.format(time)));
                     snapshot.setSpec(new EtcdSnapshot.Spec(
                             spec.etcd(),
                             spec.locationRef(),
@@ -169,13 +169,13 @@ public final class EtcdSnapshotScheduleController {
         try {
             return retention.applyRetention(schedule);
         } catch (RepositoryException | BackupException e) {
-            throw FailureCause.of(e).retry(schedule);
+            throw FailureCause.of(e).toRequeueException(schedule);
         }
     }
 
     @Reported
     Optional<Condition> foreignRuns(EtcdSnapshotSchedule schedule, Optional<RunOwnership.Notice> retention) {
-        return retention.flatMap(RunOwnership.Notice::condition);
+        return retention.flatMap(RunOwnership.Notice::toCondition);
     }
 
     /** Keeps the schedule {@code Ready} only while every change up to now can be restored. */
@@ -215,7 +215,7 @@ public final class EtcdSnapshotScheduleController {
                         .orElse(before == null ? null : before.lastScheduleTime()),
                 schedule.getSpec().suspend()
                         ? null
-                        : cron(schedule)
+                        : parseCron(schedule)
                                 .next(
                                         due.map(ScheduleDecision::lastScheduleTime)
                                                 .orElse(now.instant()),
@@ -260,7 +260,7 @@ public final class EtcdSnapshotScheduleController {
         EtcdSnapshotSchedule.Status before = schedule.getStatus();
         return ScheduleDecision.of(
                 new ScheduleDecision.Rules(schedule.getSpec().suspend(), ConcurrencyPolicy.Forbid, null),
-                cron(schedule),
+                parseCron(schedule),
                 before == null || before.lastScheduleTime() == null
                         ? creationTime(schedule)
                         : before.lastScheduleTime(),
@@ -272,7 +272,7 @@ public final class EtcdSnapshotScheduleController {
                 now);
     }
 
-    private static CronSchedule cron(EtcdSnapshotSchedule schedule) {
+    private static CronSchedule parseCron(EtcdSnapshotSchedule schedule) {
         String zone = schedule.getSpec().timeZone();
         try {
             return CronSchedule.parseExtended(

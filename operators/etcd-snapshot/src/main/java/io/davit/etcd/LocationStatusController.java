@@ -101,7 +101,7 @@ public final class LocationStatusController implements ResourceController {
         try {
             status = locations.check(location);
         } catch (RuntimeException e) {
-            unready = FailureCause.of(e).retry(location);
+            unready = FailureCause.of(e).toRequeueException(location);
         }
         api.reportStatus(location, status, unready, FIELD_MANAGER, clock.instant());
         return unready == null;

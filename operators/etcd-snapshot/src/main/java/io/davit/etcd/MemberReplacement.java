@@ -76,7 +76,7 @@ final class MemberReplacement {
             }
             throw others.addLearner(desired.peerURLs()) ? notStarted(desired) : otherLearnerExists();
         } catch (EtcdException e) {
-            throw SnapshotTask.translate(e);
+            throw SnapshotTask.translateException(e);
         }
     }
 
@@ -116,7 +116,7 @@ final class MemberReplacement {
      */
     private boolean isReachable(EtcdRestore restore, MemberInfo member) {
         EtcdConnection etcd = Objects.requireNonNull(restore.getSpec().etcd());
-        List<MemberClient> ways = factory.members(
+        List<MemberClient> ways = factory.memberClients(
                 restore.getMetadata().getNamespace(), new EtcdConnection(member.clientUrls(), etcd.secretRef()));
         try {
             return ways.stream().anyMatch(memberClient -> isSameMember(memberClient, member));

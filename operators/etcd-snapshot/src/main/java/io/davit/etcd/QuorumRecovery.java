@@ -61,7 +61,8 @@ final class QuorumRecovery {
         void save(EtcdRestore.Status status) throws InterruptedException;
     }
 
-    EtcdRestore.Status rebuild(EtcdRestore restore, Checkpoint checkpoint) throws IOException, InterruptedException {
+    EtcdRestore.Status rebuildCluster(EtcdRestore restore, Checkpoint checkpoint)
+            throws IOException, InterruptedException {
         EtcdRestore.Spec spec = restore.getSpec();
         EtcdRestore.Status before = restore.getStatus();
         InitialCluster cluster = initialCluster(restore);
@@ -76,17 +77,17 @@ final class QuorumRecovery {
                     if (before == null || !step.equals(before.progress())) {
                         checkpoint.save(status(step, point, done));
                     }
-                    restore(restore, member, point, cluster, snapshotRepository);
+                    restoreMember(restore, member, point, cluster, snapshotRepository);
                     done.add(member.name());
                 }
             }
             return status("restored: start etcd, then the API servers", point, done);
         } catch (EtcdException e) {
-            throw SnapshotTask.translate(e);
+            throw SnapshotTask.translateException(e);
         }
     }
 
-    private void restore(
+    private void restoreMember(
             EtcdRestore restore,
             EtcdRestore.Member member,
             RecoveryPoint point,
@@ -132,7 +133,7 @@ final class QuorumRecovery {
                             .collect(Collectors.joining(",")),
                     restore.getMetadata().getUid());
         } catch (EtcdException e) {
-            throw SnapshotTask.translate(e);
+            throw SnapshotTask.translateException(e);
         }
     }
 

@@ -65,8 +65,8 @@ final class RestoreHistory {
     }
 
     /** Returns the status to report if an EtcdRestore with this name and spec has finished before. */
-    Optional<EtcdRestore.Status> find(EtcdRestore restore, Instant now) throws IOException {
-        try (Repository repository = open(restore).orElse(null)) {
+    Optional<EtcdRestore.Status> findPreviousResult(EtcdRestore restore, Instant now) throws IOException {
+        try (Repository repository = openRepository(restore).orElse(null)) {
             if (repository == null
                     || journal(repository, restore).recordNumbers().isEmpty()) {
                 return Optional.empty();
@@ -103,8 +103,8 @@ final class RestoreHistory {
      * Records the result, unless one is already recorded. An unwritable location, such as a read-only one, does not
      * fail the restore.
      */
-    void record(EtcdRestore restore, EtcdRestore.Status status) {
-        try (Repository repository = open(restore).orElse(null)) {
+    void recordResult(EtcdRestore restore, EtcdRestore.Status status) {
+        try (Repository repository = openRepository(restore).orElse(null)) {
             if (repository != null
                     && journal(repository, restore).recordNumbers().isEmpty()) {
                 Result result =
@@ -123,7 +123,7 @@ final class RestoreHistory {
      * Opens the restore's location; empty if it specifies none and there is no default. Replacing a member needs no
      * location.
      */
-    private Optional<Repository> open(EtcdRestore restore) {
+    private Optional<Repository> openRepository(EtcdRestore restore) {
         try {
             return Optional.of(locations.open(
                     restore.getMetadata().getNamespace(), restore.getSpec().locationRef()));

@@ -68,10 +68,10 @@ final class SnapshotRetention {
             List<Run> stored = repository.runs(series);
             RunOwnership ownership = RunOwnership.of(
                     stored,
-                    repository.cluster(stored).orElseThrow(),
+                    repository.clusterId(stored).orElseThrow(),
                     schedule.getSpec().takeover(),
                     run -> objects.contains(SnapshotMetadata.of(run).objectUid()));
-            List<Run> copies = ownership.owned();
+            List<Run> copies = ownership.ownedRuns();
             List<Run> expired =
                     new RetentionPolicy(schedule.getSpec().retention(), null, ZoneOffset.UTC).expiredRuns(copies, now);
             deleteOldChanges(repository, withoutSharedChanges(ownership), expired);
@@ -88,25 +88,26 @@ final class SnapshotRetention {
                 repository.collectGarbage();
             }
             mergeChanges(repository, copies);
-            return ownership.notice();
+            return ownership.foreignRunsNotice();
         }
     }
 
     /** Returns this cluster's snapshots, except those whose changes a snapshot of another cluster also needs. */
     private static List<Run> withoutSharedChanges(RunOwnership ownership) {
-        Set<String> shared = ownership.foreign().stream()
-                .map(run -> SnapshotMetadata.of(run).history())
+        Set<String> shared = ownership.foreignRuns().stream()
+                .map(run -> SnapshotMetadata.of(run).historyId())
                 .collect(Collectors.toSet());
-        return ownership.owned().stream()
-                .filter(run -> !shared.contains(SnapshotMetadata.of(run).history()))
+        return ownership.ownedRuns().stream()
+                .filter(run -> !shared.contains(SnapshotMetadata.of(run).historyId()))
                 .toList();
     }
 
     /** Merges the segments of the change logs, unless a verification is reading them; then the next call does so. */
-    private void mergeChanges(Repository repository, List<Run> copies) {
-        if (!copies.isEmpty() && permit.tryAcquire()) {
+    private void mergeChanges(Repository repository, List<Run> snapshots) {
+        if (!snapshots.isEmpty() && permit.tryAcquire()) {
             try {
-                EtcdSnapshotRepository.changeLog(repository, copies.getFirst()).merge();
+                EtcdSnapshotRepository.changeLog(repository, snapshots.getFirst())
+                        .mergeSegments();
             } finally {
                 permit.release();
             }
@@ -117,15 +118,15 @@ final class SnapshotRetention {
      * Deletes old changes, but keeps enough to reach the present from the previous snapshot, in case the newest is
      * corrupt. A history is deleted with its last snapshot.
      */
-    private static void deleteOldChanges(Repository repository, List<Run> copies, List<Run> expired) {
-        copies.stream()
-                .collect(Collectors.groupingBy(run -> SnapshotMetadata.of(run).history()))
+    private static void deleteOldChanges(Repository repository, List<Run> snapshots, List<Run> expired) {
+        snapshots.stream()
+                .collect(Collectors.groupingBy(run -> SnapshotMetadata.of(run).historyId()))
                 .values()
                 .stream()
                 .filter(expired::containsAll)
                 .forEach(finished -> EtcdSnapshotRepository.changeLog(repository, finished.getFirst())
                         .delete());
-        copies.stream()
+        snapshots.stream()
                 .filter(Run::isVerified)
                 .skip(1)
                 .findFirst()

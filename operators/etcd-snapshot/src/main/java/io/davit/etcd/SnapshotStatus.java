@@ -37,11 +37,11 @@ final class SnapshotStatus {
                 run.bytes(),
                 run.storedBytes(),
                 metadata.endpoint(),
-                test.map(SnapshotStatus::of).orElse(null),
+                test.map(SnapshotStatus::toVerificationStatus).orElse(null),
                 null);
     }
 
-    private static BackupRun.Verification of(Verification verification) {
+    private static BackupRun.Verification toVerificationStatus(Verification verification) {
         return new BackupRun.Verification(
                 verification.time().truncatedTo(ChronoUnit.SECONDS),
                 verification.passed(),

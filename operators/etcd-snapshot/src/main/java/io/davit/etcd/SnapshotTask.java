@@ -80,7 +80,7 @@ final class SnapshotTask {
         this.clock = clock;
     }
 
-    private static RunId id(EtcdSnapshot snapshot) {
+    private static RunId runId(EtcdSnapshot snapshot) {
         String name = snapshot.getMetadata().getName();
         LocalObjectReference schedule = snapshot.getSpec().scheduleRef();
         String namespace = snapshot.getMetadata().getNamespace();
@@ -168,7 +168,7 @@ final class SnapshotTask {
             }
             return SnapshotStatus.of(run);
         } catch (EtcdException e) {
-            throw translate(e);
+            throw translateException(e);
         }
     }
 
@@ -187,10 +187,10 @@ final class SnapshotTask {
     private static void verifyChanges(Repository repository, EtcdSnapshotRepository snapshotRepository, Run storedRun)
             throws IOException {
         long revision = SnapshotMetadata.of(storedRun).revision();
-        String history = SnapshotMetadata.of(storedRun).history();
+        String history = SnapshotMetadata.of(storedRun).historyId();
         Optional<Run> previous = repository.localRuns(storedRun.id().series()).stream()
                 .filter(run -> run.isVerified()
-                        && SnapshotMetadata.of(run).history().equals(history)
+                        && SnapshotMetadata.of(run).historyId().equals(history)
                         && SnapshotMetadata.of(run).revision() < revision)
                 .findFirst();
         if (previous.isPresent()
@@ -241,21 +241,21 @@ final class SnapshotTask {
     }
 
     /** Translates the exception into one that tells the operator runtime whether to retry. */
-    static RuntimeException translate(EtcdException e) {
+    static RuntimeException translateException(EtcdException e) {
         FailureCause failureCause = failureCause(e);
         return failureCause.passes()
                 ? new Waiting(failureCause.reason(), failureCause.message())
                 : new Stalled(failureCause.reason(), failureCause.message());
     }
 
-    /** Like {@link #translate}, and also logs the failure, for work that {@link TaskRetries} does not log. */
+    /** Like {@link #translateException}, and also logs the failure, for work that {@link TaskRetries} does not log. */
     static RuntimeException logAndTranslate(EtcdException e, HasMetadata resource) {
         FailureCause failureCause = failureCause(e);
         if (failureCause.passes()) {
-            return failureCause.retry(resource);
+            return failureCause.toRequeueException(resource);
         }
         failureCause.logFailure(resource);
-        return translate(e);
+        return translateException(e);
     }
 
     private boolean hasCurrentVerification(Run run) {
@@ -271,7 +271,7 @@ final class SnapshotTask {
             EtcdSnapshotRepository snapshotRepository,
             Consumer<EtcdSnapshot.Status> progress)
             throws IOException {
-        RunId id = id(snapshot);
+        RunId id = runId(snapshot);
         Optional<Run> found = repository.run(
                 id,
                 run -> SnapshotMetadata.of(run)
@@ -288,12 +288,13 @@ final class SnapshotTask {
         EtcdConnection etcd = snapshot.getSpec().etcd();
         if (found.isEmpty() && etcd == null) {
             return embeddedRepository(repository)
-                    .take(id, snapshot.getMetadata().getUid(), action -> progress.accept(SnapshotStatus.of(action)));
+                    .takeSnapshot(
+                            id, snapshot.getMetadata().getUid(), action -> progress.accept(SnapshotStatus.of(action)));
         }
         if (found.isEmpty()) {
             try (MemberClient member =
                     factory.firstHealthyMember(snapshot.getMetadata().getNamespace(), Objects.requireNonNull(etcd))) {
-                return snapshotRepository.take(
+                return snapshotRepository.takeSnapshot(
                         member,
                         id,
                         snapshot.getMetadata().getUid(),

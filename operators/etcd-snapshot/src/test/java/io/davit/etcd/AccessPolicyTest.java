@@ -125,7 +125,7 @@ class AccessPolicyTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"EtcdSnapshot", "EtcdSnapshotSchedule", "EtcdMaintenance"})
-    void allPermissionsInANamespaceAreNotEnough(String kind) {
+    void requiresTheClusterWideConnectPermission(String kind) {
         assertThat(rejection("alice", kind, CONNECTION)).contains("ClusterRoleBinding that grants the verb connect");
         assertThat(rejection("admin", kind, CONNECTION)).isEmpty();
     }

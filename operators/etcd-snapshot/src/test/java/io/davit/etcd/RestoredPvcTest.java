@@ -133,11 +133,13 @@ class RestoredPvcTest {
                 api, (_, _, _, _) -> {}, defaultLocation, cluster.namespace(), FileBlobStore::new, clock));
         EtcdRestore.Status completed =
                 new EtcdRestore.Status("restored", "last", 7L, List.of("etcd-0"), Instant.EPOCH, null);
-        assertThat(history.find(restore(cluster), clock.instant())).isEmpty();
+        assertThat(history.findPreviousResult(restore(cluster), clock.instant()))
+                .isEmpty();
 
-        history.record(restore(cluster), completed);
+        history.recordResult(restore(cluster), completed);
 
-        assertThat(history.find(restore(cluster), clock.instant())).contains(completed);
+        assertThat(history.findPreviousResult(restore(cluster), clock.instant()))
+                .contains(completed);
     }
 
     @Test
@@ -153,7 +155,7 @@ class RestoredPvcTest {
                 MemberClient member = MemberClient.forEndpoint(etcd.url(), null);
                 Repository repository = locations.open(cluster.namespace(), null)) {
             RunId id = new RunId(SnapshotSeries.unscheduled(cluster.namespace(), "last"), "last");
-            new EtcdSnapshotRepository(repository, scratch, clock).take(member, id, "last", action -> {});
+            new EtcdSnapshotRepository(repository, scratch, clock).takeSnapshot(member, id, "last", action -> {});
         }
 
         Semaphore permit = new Semaphore(0);
@@ -161,7 +163,7 @@ class RestoredPvcTest {
                 new QuorumRecovery(client, DataMover.DEFAULT, locations, scratch, permit, clock);
         try (ExecutorService operator = Executors.newVirtualThreadPerTaskExecutor()) {
             Future<EtcdRestore.Status> restored =
-                    operator.submit(() -> quorumRecovery.rebuild(restore(cluster), doing -> {}));
+                    operator.submit(() -> quorumRecovery.rebuildCluster(restore(cluster), doing -> {}));
             Await.atMost(Duration.ofMinutes(1))
                     .failFast("the restore did not wait for its turn", restored::isDone)
                     .until(permit::hasQueuedThreads);

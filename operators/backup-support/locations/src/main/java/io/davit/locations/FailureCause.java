@@ -82,7 +82,7 @@ public record FailureCause(String reason, String message, boolean passes) {
      * Returns the exception that requeues the resource, and logs a warning unless its conditions already report the
      * same failure.
      */
-    public Waiting retry(HasMetadata resource) {
+    public Waiting toRequeueException(HasMetadata resource) {
         boolean alreadyReported = StandardStatus.of(resource).conditions().stream()
                 .anyMatch(each -> String.valueOf(each.getMessage()).contains(message));
         if (!alreadyReported) {

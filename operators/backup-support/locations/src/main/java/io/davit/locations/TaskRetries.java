@@ -74,7 +74,7 @@ public final class TaskRetries<S> {
             if (!cause.passes() || failing.compareTo(TIMEOUT) > 0) {
                 throw new Stalled(cause.reason(), cause.message());
             }
-            throw cause.retry(resource)
+            throw cause.toRequeueException(resource)
                     .retryAfter(Duration.ofSeconds(
                             Math.clamp(failing.toSeconds() / 2, MIN_BACKOFF.toSeconds(), MAX_BACKOFF.toSeconds())));
         }

@@ -53,7 +53,7 @@ public final class Repository implements AutoCloseable {
     private final EncryptedDocuments documents;
     private final RunCatalog catalog;
     private final RunSlotNames names;
-    private final Optional<Function<List<Run>, Origin>> identity;
+    private final Optional<Function<List<Run>, Origin>> originResolver;
 
     private Repository(Repository other, Function<List<Run>, Origin> identity) {
         this.blobStore = other.blobStore;
@@ -63,15 +63,15 @@ public final class Repository implements AutoCloseable {
         this.documents = other.documents;
         this.catalog = other.catalog;
         this.names = other.names;
-        this.identity = Optional.of(identity);
+        this.originResolver = Optional.of(identity);
     }
 
     private Repository(BlobStore blobStore, KeyEncryptionKey key, InstantSource clock) {
-        this.identity = Optional.empty();
+        this.originResolver = Optional.empty();
         this.blobStore = blobStore;
         this.clock = clock;
         this.keys = new KeyFiles(blobStore);
-        this.derivedKeys = new DerivedKeys(keys.open(key));
+        this.derivedKeys = new DerivedKeys(keys.unwrapRepositoryKey(key));
         this.documents = new EncryptedDocuments(blobStore, derivedKeys);
         this.catalog = new RunCatalog(blobStore, documents);
         this.names = new RunSlotNames(derivedKeys);
@@ -105,8 +105,8 @@ public final class Repository implements AutoCloseable {
     }
 
     /** Returns the ID of the cluster that {@linkplain #forCluster uses} the repository, given the runs of a series. */
-    public Optional<String> cluster(List<Run> runs) {
-        return identity.map(each -> each.apply(runs).cluster());
+    public Optional<String> clusterId(List<Run> runs) {
+        return originResolver.map(each -> each.apply(runs).cluster());
     }
 
     /** Returns whether all writes are rejected. */
@@ -121,12 +121,12 @@ public final class Repository implements AutoCloseable {
      *
      * @throws RepositoryException with {@link Reason#Exists} if the run is there
      */
-    public RunWriter begin(RunId id) {
+    public RunWriter beginRun(RunId id) {
         return new RunInitializer(blobStore, derivedKeys, documents, catalog, names, clock)
-                .begin(id, identity.map(each -> each.apply(runs(id.series()))));
+                .begin(id, originResolver.map(each -> each.apply(runs(id.series()))));
     }
 
-    /** Returns the committed runs of all series, newest first. Corrupt runs are omitted: see {@link #problems}. */
+    /** Returns the committed runs of all series, newest first. Corrupt runs are omitted: see {@link #findCorruption}. */
     public List<Run> runs() {
         return catalog.list("").runs();
     }
@@ -142,7 +142,7 @@ public final class Repository implements AutoCloseable {
      */
     public List<Run> localRuns(String series) {
         List<Run> runs = runs(series);
-        Optional<String> ownCluster = cluster(runs);
+        Optional<String> ownCluster = clusterId(runs);
         return runs.stream()
                 .filter(run -> ownCluster.isEmpty()
                         || run.cluster().isEmpty()
@@ -158,7 +158,7 @@ public final class Repository implements AutoCloseable {
      */
     public Optional<Run> newestVerified(String series, Consumer<String> warnings) {
         List<Run> all = readableRuns(series);
-        ClusterChoice choice = ClusterChoice.of(all, cluster(all));
+        ClusterChoice choice = ClusterChoice.of(all, clusterId(all));
         List<Run> runs =
                 all.stream().filter(run -> choice.includes(run.cluster())).toList();
         Optional<Run> newest = runs.stream().filter(Run::isVerified).findFirst();
@@ -191,7 +191,7 @@ public final class Repository implements AutoCloseable {
                             .formatted(
                                     name,
                                     blobStore,
-                                    slot(newer.id()).verificationPrefix(),
+                                    requireSlot(newer.id()).verificationPrefix(),
                                     name,
                                     selected.id().name()));
         }
@@ -219,17 +219,17 @@ public final class Repository implements AutoCloseable {
                 .toList();
         return matching.size() == 1
                 ? matching.getFirst()
-                : cluster(runs).map(id::qualified).filter(matching::contains).orElse(id);
+                : clusterId(runs).map(id::qualified).filter(matching::contains).orElse(id);
     }
 
     /** Returns the runs of all series, including as unverified those whose verification record alone is corrupt. */
     public List<Run> readableRuns() {
-        return catalog.list("").readable();
+        return catalog.list("").readableRuns();
     }
 
     /** Like {@link #readableRuns()}, for one series. */
     public List<Run> readableRuns(String series) {
-        return catalog.list(names.seriesPrefix(series)).readable();
+        return catalog.list(names.seriesPrefix(series)).readableRuns();
     }
 
     /** Returns an error for each corrupt manifest and verification record of a series. */
@@ -239,8 +239,8 @@ public final class Repository implements AutoCloseable {
 
     /** Returns a run. If only its verification record is corrupt, it counts as unverified. */
     public Optional<Run> run(RunId id) {
-        RunCatalog.Listing listing = catalog.list(names.of(id));
-        List<Run> readable = listing.readable();
+        RunCatalog.Listing listing = catalog.list(names.runPrefix(id));
+        List<Run> readable = listing.readableRuns();
         if (readable.isEmpty() && !listing.problems().isEmpty()) {
             throw listing.problems().getFirst();
         }
@@ -248,7 +248,7 @@ public final class Repository implements AutoCloseable {
     }
 
     public RunReader read(RunId id) {
-        Manifest manifest = catalog.manifest(slot(id));
+        Manifest manifest = catalog.readManifest(requireSlot(id));
         return new DefaultRunReader(
                 manifest.run(),
                 new IndexReader(new BlockReader(blobStore, derivedKeys), manifest.indexRoot()),
@@ -257,7 +257,7 @@ public final class Repository implements AutoCloseable {
 
     /** Records the result of verifying a run. */
     public void recordVerification(RunId id, Verification verification) {
-        catalog.recordVerification(slot(id), verification);
+        catalog.recordVerification(requireSlot(id), verification);
     }
 
     /** Returns the journal that is stored alongside the runs of a series. */
@@ -270,12 +270,12 @@ public final class Repository implements AutoCloseable {
      * its manifest marks the run as lost.
      */
     public void deleteVerification(RunId id) {
-        blobStore.list(RunSlot.VERIFICATIONS + names.of(id)).forEach(file -> blobStore.delete(file.name()));
+        blobStore.list(RunSlot.VERIFICATIONS + names.runPrefix(id)).forEach(file -> blobStore.delete(file.name()));
     }
 
     /** Deletes a run if it exists, even a corrupt one. Its data is reclaimed by {@link #collectGarbage}. */
     public void delete(RunId id) {
-        for (RunSlot slot : catalog.slots(names.of(id))) {
+        for (RunSlot slot : catalog.listSlots(names.runPrefix(id))) {
             blobStore.delete(slot.manifestFile());
             blobStore.list(slot.verificationPrefix()).forEach(file -> blobStore.delete(file.name()));
         }
@@ -303,8 +303,8 @@ public final class Repository implements AutoCloseable {
      * Returns the corruption found, each error with its file and remedy. Reads only metadata: only a restore verifies
      * all data.
      */
-    public List<RepositoryException> problems() {
-        return new IntegrityCheck(blobStore, catalog, volumes()).problems();
+    public List<RepositoryException> findCorruption() {
+        return new IntegrityCheck(blobStore, catalog, volumes()).findCorruption();
     }
 
     /**
@@ -337,15 +337,15 @@ public final class Repository implements AutoCloseable {
 
     /** Records a failed verification for each verified run that needs a lost or truncated pack. */
     public void invalidateDamagedRuns() {
-        invalidate("");
+        invalidateRunsWithLostPacks("");
     }
 
     /** Like {@link #invalidateDamagedRuns()}, for one series. */
     public void invalidateDamagedRuns(String series) {
-        invalidate(names.seriesPrefix(series));
+        invalidateRunsWithLostPacks(names.seriesPrefix(series));
     }
 
-    private void invalidate(String prefix) {
+    private void invalidateRunsWithLostPacks(String prefix) {
         new IntegrityCheck(blobStore, catalog, volumes()).lostPacks(prefix).forEach((slot, damage) -> {
             if (catalog.list(slot.name()).runs().stream().anyMatch(Run::isVerified)) {
                 catalog.recordVerification(
@@ -359,7 +359,7 @@ public final class Repository implements AutoCloseable {
      *
      * @return false if the store denies deletes
      */
-    public boolean probe() {
+    public boolean probeWriteAccess() {
         if (!blobStore.list(PROBE_PREFIX).stream().allMatch(file -> blobStore.deleteIfAllowed(file.name()))) {
             return false;
         }
@@ -370,7 +370,8 @@ public final class Repository implements AutoCloseable {
 
     /** Returns whether the store denies deleting the run. Tries its writer's marker, which a committed run does not need. */
     public boolean isLocked(RunId id) {
-        return !catalog.slots(names.of(id)).stream().allMatch(slot -> blobStore.deleteIfAllowed(slot.markerFile()));
+        return !catalog.listSlots(names.runPrefix(id)).stream()
+                .allMatch(slot -> blobStore.deleteIfAllowed(slot.markerFile()));
     }
 
     /** Returns the total size of the blob store's contents. */
@@ -380,7 +381,7 @@ public final class Repository implements AutoCloseable {
 
     /** Adds a key that can open the repository. */
     public void addKey(KeyEncryptionKey key) {
-        keys.add(key, derivedKeys);
+        keys.addKey(key, derivedKeys);
     }
 
     /** Replaces a key. One of the two opens the repository at all times, and an interrupted call can be repeated. */
@@ -398,8 +399,8 @@ public final class Repository implements AutoCloseable {
         blobStore.close();
     }
 
-    private RunSlot slot(RunId id) {
-        return catalog.slots(names.of(id)).stream().findFirst().orElseThrow(() -> runNotFound(id));
+    private RunSlot requireSlot(RunId id) {
+        return catalog.listSlots(names.runPrefix(id)).stream().findFirst().orElseThrow(() -> runNotFound(id));
     }
 
     private static RepositoryException runNotFound(RunId id) {

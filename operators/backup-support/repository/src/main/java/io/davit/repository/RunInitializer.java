@@ -69,7 +69,7 @@ final class RunInitializer {
 
     RunWriter begin(RunId id, Optional<Origin> origin) {
         Optional<RunId> qualified = origin.map(each -> id.qualified(each.cluster()));
-        qualified.ifPresent(each -> fence(each, null, origin));
+        qualified.ifPresent(each -> fenceEarlierWriters(each, null, origin));
         return tryToBegin(id, origin)
                 .or(() -> qualified.flatMap(each -> tryToBegin(each, origin)))
                 .orElseThrow(() -> alreadyExists(id));
@@ -78,10 +78,10 @@ final class RunInitializer {
     /** Returns empty if another cluster has written, or is writing, a run with this ID. */
     private Optional<RunWriter> tryToBegin(RunId id, Optional<Origin> origin) {
         long writer = ThreadLocalRandom.current().nextLong();
-        RunSlot slot = names.of(id, writer);
+        RunSlot slot = names.slotFor(id, writer);
         WriterMarker mark = WriterMarker.create(blobStore, slot, pseudonym(origin), clock);
         try {
-            if (!fence(id, slot, origin)) {
+            if (!fenceEarlierWriters(id, slot, origin)) {
                 WriterMarker.remove(blobStore, slot);
                 return Optional.empty();
             }
@@ -120,9 +120,9 @@ final class RunInitializer {
      *
      * @return false if another cluster uses the ID
      */
-    private boolean fence(RunId id, @Nullable RunSlot ownSlot, Optional<Origin> origin) {
+    private boolean fenceEarlierWriters(RunId id, @Nullable RunSlot ownSlot, Optional<Origin> origin) {
         boolean free = true;
-        for (BlobInfo mark : blobStore.list(RunSlot.MARKERS + names.of(id))) {
+        for (BlobInfo mark : blobStore.list(RunSlot.MARKERS + names.runPrefix(id))) {
             RunSlot other = RunSlot.of(mark.name());
             if (other.equals(ownSlot)) {
                 continue;
@@ -133,11 +133,11 @@ final class RunInitializer {
                 WriterMarker.remove(blobStore, other);
             }
         }
-        if (catalog.slots(names.of(id)).isEmpty()) {
+        if (catalog.listSlots(names.runPrefix(id)).isEmpty()) {
             return free;
         }
         boolean foreign = origin.isPresent()
-                && catalog.list(names.of(id)).readable().stream()
+                && catalog.list(names.runPrefix(id)).readableRuns().stream()
                         .flatMap(run -> run.cluster().stream())
                         .anyMatch(cluster -> !cluster.equals(origin.get().cluster()));
         if (!foreign) {
@@ -190,19 +190,20 @@ final class RunInitializer {
     }
 
     /** Indexes the chunks of one run. A corrupt run is skipped, so that it does not prevent a new one. */
-    private void indexChunks(RunId run, Map<String, Long> good, ChunkIndex chunkIndex, Map<PackId, PackUsage> packs) {
+    private void indexChunks(
+            RunId run, Map<String, Long> usablePacks, ChunkIndex chunkIndex, Map<PackId, PackUsage> packs) {
         try {
-            for (RunSlot slot : catalog.slots(names.of(run))) {
-                Manifest manifest = catalog.manifest(slot);
+            for (RunSlot slot : catalog.listSlots(names.runPrefix(run))) {
+                Manifest manifest = catalog.readManifest(slot);
                 Map<PackId, PackUsage> fit = new HashMap<>(manifest.packs());
                 fit.entrySet()
                         .removeIf(each -> !each.getValue().isWorthReusing()
                                 || !Objects.equals(
-                                        good.get(each.getKey().file()),
+                                        usablePacks.get(each.getKey().file()),
                                         each.getValue().storedBytes()));
                 packs.putAll(fit);
                 new IndexReader(new BlockReader(blobStore, derivedKeys), manifest.indexRoot())
-                        .visit((hash, location) -> {
+                        .visitChunks((hash, location) -> {
                             if (fit.containsKey(location.pack())) {
                                 chunkIndex.add(hash, location);
                             }

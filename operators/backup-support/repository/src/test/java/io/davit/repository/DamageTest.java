@@ -32,7 +32,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 class DamageTest {
 
-    private static final KeyEncryptionKey KEY = KeyEncryptionKey.of(KeyEncryptionKey.random());
+    private static final KeyEncryptionKey KEY = KeyEncryptionKey.of(KeyEncryptionKey.generateKeyBytes());
     private static final RunId MONDAY = new RunId("shop/nightly", "monday");
     private static final RunId TUESDAY = new RunId("shop/nightly", "tuesday");
     private static final RunId WEDNESDAY = new RunId("shop/nightly", "wednesday");
@@ -54,7 +54,7 @@ class DamageTest {
     }
 
     private void write(RunId id, String... contents) {
-        try (RunWriter writer = repository.begin(id)) {
+        try (RunWriter writer = repository.beginRun(id)) {
             for (String content : contents) {
                 writer.add(content, content.getBytes(UTF_8));
             }
@@ -83,11 +83,11 @@ class DamageTest {
         blobStore.files.computeIfPresent(file, (_, content) -> Arrays.copyOf(content, content.length - 1));
     }
 
-    private static void assertFails(ThrowingCallable call, Reason reason, String... said) {
+    private static void assertFails(ThrowingCallable call, Reason reason, String... expectedMessage) {
         assertThatThrownBy(call)
                 .isInstanceOfSatisfying(
                         RepositoryException.class, e -> assertThat(e.reason()).isEqualTo(reason))
-                .hasMessageContainingAll(said);
+                .hasMessageContainingAll(expectedMessage);
     }
 
     @Test
@@ -123,12 +123,12 @@ class DamageTest {
     @Test
     void detectsMissingAndTruncatedPacksWithoutReadingThem() {
         truncate(firstPack);
-        assertThat(repository.problems())
+        assertThat(repository.findCorruption())
                 .singleElement()
                 .satisfies(problem -> assertThat(problem).hasMessageContainingAll(firstPack, "shop/nightly/monday"));
 
         blobStore.delete(firstPack);
-        assertThat(repository.problems())
+        assertThat(repository.findCorruption())
                 .extracting(RepositoryException::reason)
                 .containsExactly(Reason.Missing);
         assertFails(() -> read(MONDAY), Reason.Missing, firstPack);
@@ -142,15 +142,15 @@ class DamageTest {
         truncate(firstManifest);
         Repository reopened = Repository.openExisting(blobStore, KEY, () -> now);
         assertThat(reopened.runs()).extracting(Run::id).containsExactly(TUESDAY);
-        assertThat(reopened.problems())
+        assertThat(reopened.findCorruption())
                 .singleElement()
                 .satisfies(problem -> assertThat(problem).hasMessageContaining(firstManifest));
         assertFails(() -> reopened.run(MONDAY), Reason.Damaged, firstManifest);
         assertFails(reopened::collectGarbage, Reason.Damaged, firstManifest);
 
         reopened.delete(MONDAY);
-        assertThat(reopened.problems()).isEmpty();
-        assertThat(reopened.collectGarbage().marked()).isEqualTo(1);
+        assertThat(reopened.findCorruption()).isEmpty();
+        assertThat(reopened.collectGarbage().markedFiles()).isEqualTo(1);
     }
 
     @ParameterizedTest
@@ -188,7 +188,7 @@ class DamageTest {
         String file = blobStore.list(RunSlot.VERIFICATIONS).getFirst().name();
         flipBit(file);
         assertThat(repository.runs()).extracting(Run::id).containsExactly(TUESDAY);
-        assertThat(repository.problems())
+        assertThat(repository.findCorruption())
                 .singleElement()
                 .satisfies(problem -> assertThat(problem).hasMessageContaining(file));
         assertThat(repository.readableRuns()).extracting(Run::id).containsExactly(TUESDAY, MONDAY);
@@ -196,7 +196,7 @@ class DamageTest {
 
         repository.recordVerification(MONDAY, verification);
         assertThat(repository.runs()).extracting(Run::id).containsExactly(TUESDAY, MONDAY);
-        assertThat(repository.problems()).isEmpty();
+        assertThat(repository.findCorruption()).isEmpty();
     }
 
     @Test
@@ -217,13 +217,13 @@ class DamageTest {
     void ignoresForeignFilesAmongPacks() {
         blobStore.files.put(firstPack + ".bak", new byte[10]);
         blobStore.files.put("packs/notes", new byte[10]);
-        assertThat(repository.collectGarbage().marked()).isZero();
+        assertThat(repository.collectGarbage().markedFiles()).isZero();
     }
 
     @Test
     void rejectsWrongKeys() {
         assertFails(
-                () -> Repository.open(blobStore, KeyEncryptionKey.of(KeyEncryptionKey.random()), () -> now),
+                () -> Repository.open(blobStore, KeyEncryptionKey.of(KeyEncryptionKey.generateKeyBytes()), () -> now),
                 Reason.WrongKey,
                 "this key");
 

@@ -17,8 +17,8 @@ import org.junit.jupiter.api.Test;
 class JournalTest {
 
     private final InMemoryBlobStore blobStore = new InMemoryBlobStore();
-    private final Repository repository =
-            Repository.open(blobStore, KeyEncryptionKey.of(KeyEncryptionKey.random()), InstantSource.system());
+    private final Repository repository = Repository.open(
+            blobStore, KeyEncryptionKey.of(KeyEncryptionKey.generateKeyBytes()), InstantSource.system());
 
     @Test
     void theFirstOfTwoWritersWins() {

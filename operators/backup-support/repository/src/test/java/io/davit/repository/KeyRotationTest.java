@@ -13,8 +13,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 class KeyRotationTest {
 
-    private final KeyEncryptionKey previous = KeyEncryptionKey.of(KeyEncryptionKey.random());
-    private final KeyEncryptionKey next = KeyEncryptionKey.of(KeyEncryptionKey.random());
+    private final KeyEncryptionKey previous = KeyEncryptionKey.of(KeyEncryptionKey.generateKeyBytes());
+    private final KeyEncryptionKey next = KeyEncryptionKey.of(KeyEncryptionKey.generateKeyBytes());
     private int writesLeft = Integer.MAX_VALUE;
 
     private final InMemoryBlobStore store = new InMemoryBlobStore() {

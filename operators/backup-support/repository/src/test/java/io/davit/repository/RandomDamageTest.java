@@ -35,7 +35,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 /** Whichever single file is damaged or removed, a restore is exact or fails and names the file. {@code -Ddavit.damage.seeds} tries more repositories. */
 class RandomDamageTest {
 
-    private static final KeyEncryptionKey KEY = KeyEncryptionKey.of(KeyEncryptionKey.random());
+    private static final KeyEncryptionKey KEY = KeyEncryptionKey.of(KeyEncryptionKey.generateKeyBytes());
     private static final String SERIES = "shop/nightly";
 
     private enum Damage {
@@ -122,8 +122,11 @@ class RandomDamageTest {
     }
 
     private String manifestOf(RunId id) {
-        RunSlotNames names = new RunSlotNames(new DerivedKeys(new KeyFiles(blobStore).open(KEY)));
-        return blobStore.list(RunSlot.MANIFESTS + names.of(id)).getFirst().name();
+        RunSlotNames names = new RunSlotNames(new DerivedKeys(new KeyFiles(blobStore).unwrapRepositoryKey(KEY)));
+        return blobStore
+                .list(RunSlot.MANIFESTS + names.runPrefix(id))
+                .getFirst()
+                .name();
     }
 
     private Repository open() {
@@ -150,7 +153,7 @@ class RandomDamageTest {
         now = now.plus(Duration.ofHours(1));
         RunId id = new RunId(SERIES, name);
         Repository repository = open();
-        try (RunWriter writer = repository.begin(id)) {
+        try (RunWriter writer = repository.beginRun(id)) {
             contents.forEach(writer::add);
             writer.commit(Json.object());
         }

@@ -49,7 +49,7 @@ final class RepositoryBenchmark {
         Path directory = Files.createTempDirectory("davit-repository");
         BlobStore blobStore = new FileBlobStore(directory);
         try (Repository repository =
-                Repository.open(blobStore, KeyEncryptionKey.of(KeyEncryptionKey.random()), Instant::now)) {
+                Repository.open(blobStore, KeyEncryptionKey.of(KeyEncryptionKey.generateKeyBytes()), Instant::now)) {
             RepositoryBenchmark benchmark = new RepositoryBenchmark(count);
             benchmark.measureDailyRuns(repository, runs);
         } finally {
@@ -93,7 +93,7 @@ final class RepositoryBenchmark {
     }
 
     private Run write(Repository repository, RunId id) {
-        try (RunWriter writer = repository.begin(id)) {
+        try (RunWriter writer = repository.beginRun(id)) {
             for (int i = 0; i < objects.length; i++) {
                 writer.add("objects/apps/v1/deployments/shop-" + i % 50 + "/web-" + i, objects[i].getBytes(UTF_8));
             }

@@ -33,7 +33,7 @@ class RepositoryTest {
 
     private static final RunId MONDAY = new RunId("shop/nightly", "monday");
     private static final RunId TUESDAY = new RunId("shop/nightly", "tuesday");
-    private static final KeyEncryptionKey KEY = KeyEncryptionKey.of(KeyEncryptionKey.random());
+    private static final KeyEncryptionKey KEY = KeyEncryptionKey.of(KeyEncryptionKey.generateKeyBytes());
 
     @TempDir
     private Path directory;
@@ -47,7 +47,7 @@ class RepositoryTest {
     }
 
     private Run write(RunId id, String... contents) {
-        try (RunWriter writer = repository.begin(id)) {
+        try (RunWriter writer = repository.beginRun(id)) {
             for (int i = 0; i < contents.length; i++) {
                 writer.add("objects/" + i, contents[i].getBytes(UTF_8));
             }
@@ -87,7 +87,7 @@ class RepositoryTest {
     void largeContentsAreStreamed() throws IOException {
         byte[] content = new byte[5 << 20];
         new Random(1).nextBytes(content);
-        try (RunWriter writer = repository.begin(MONDAY)) {
+        try (RunWriter writer = repository.beginRun(MONDAY)) {
             writer.add("volumes/data", new ByteArrayInputStream(content));
             writer.commit(Json.object());
         }
@@ -104,7 +104,7 @@ class RepositoryTest {
                 .mapToObj(i -> "objects/" + i % 7 + "/é-" + i)
                 .toList());
         Collections.shuffle(paths, new Random(4));
-        try (RunWriter writer = repository.begin(MONDAY)) {
+        try (RunWriter writer = repository.beginRun(MONDAY)) {
             writer.add(paths.get(5), "replaced".getBytes(UTF_8));
             paths.forEach(path -> writer.add(path, path.getBytes(UTF_8)));
             writer.commit(Json.object());
@@ -134,7 +134,7 @@ class RepositoryTest {
     @Test
     void anUncommittedWriterLeavesNothing() {
         long before = repository.storedBytes();
-        try (RunWriter writer = repository.begin(MONDAY)) {
+        try (RunWriter writer = repository.beginRun(MONDAY)) {
             writer.add("one", new byte[300_000]);
         }
         assertThat(repository.runs()).isEmpty();
@@ -143,7 +143,7 @@ class RepositoryTest {
 
     @Test
     void restartingARunFencesThePreviousWriter() {
-        try (RunWriter slow = repository.begin(MONDAY)) {
+        try (RunWriter slow = repository.beginRun(MONDAY)) {
             slow.add("one", new byte[1]);
             write(MONDAY, "again");
             assertThatThrownBy(() -> slow.commit(Json.object()))
@@ -157,7 +157,7 @@ class RepositoryTest {
     @Test
     void aRunIsWrittenOnce() {
         write(MONDAY, "one");
-        assertThatThrownBy(() -> repository.begin(MONDAY))
+        assertThatThrownBy(() -> repository.beginRun(MONDAY))
                 .isInstanceOfSatisfying(
                         RepositoryException.class, e -> assertThat(e.reason()).isEqualTo(Reason.Exists));
     }
@@ -172,7 +172,7 @@ class RepositoryTest {
         now = now.plus(Duration.ofHours(23));
         assertThat(repository.collectGarbage()).isEqualTo(new CollectionResult(0, 0, 0));
         now = now.plus(Duration.ofHours(1));
-        assertThat(repository.collectGarbage().deleted()).isEqualTo(1);
+        assertThat(repository.collectGarbage().deletedFiles()).isEqualTo(1);
         assertThat(read(TUESDAY, "objects/0")).isEqualTo("two");
     }
 }

@@ -32,23 +32,23 @@ class RetentionLockTest {
         }
     };
     private final Repository repository =
-            Repository.open(store, KeyEncryptionKey.of(KeyEncryptionKey.random()), InstantSource.system());
+            Repository.open(store, KeyEncryptionKey.of(KeyEncryptionKey.generateKeyBytes()), InstantSource.system());
 
     @Test
     void probesLeaveOneFileUntilTheLockExpires() {
-        assertThat(List.of(repository.probe(), repository.probe(), repository.probe()))
+        assertThat(List.of(repository.probeWriteAccess(), repository.probeWriteAccess(), repository.probeWriteAccess()))
                 .containsOnly(false);
         assertThat(store.list("probe/")).hasSize(1);
 
         locked = false;
-        assertThat(repository.probe()).isTrue();
+        assertThat(repository.probeWriteAccess()).isTrue();
         assertThat(store.list("probe/")).isEmpty();
     }
 
     @Test
     void aRunIsRetriedAndVerifiedAgain() {
-        repository.begin(RUN).close();
-        try (RunWriter writer = repository.begin(RUN)) {
+        repository.beginRun(RUN).close();
+        try (RunWriter writer = repository.beginRun(RUN)) {
             writer.add("data", new byte[1]);
             writer.commit(Json.object());
         }

@@ -29,14 +29,14 @@ class SharedLocationTest {
 
     /** Like the CLI and earlier releases, it has no cluster. */
     private final Repository withoutCluster =
-            Repository.open(blobStore, KeyEncryptionKey.of(KeyEncryptionKey.random()), () -> now);
+            Repository.open(blobStore, KeyEncryptionKey.of(KeyEncryptionKey.generateKeyBytes()), () -> now);
 
     private final Repository west = withoutCluster.forCluster(_ -> new Origin("west", 1));
     private final Repository east = withoutCluster.forCluster(_ -> new Origin("east", 1));
 
     private Run commit(Repository repository, String name) {
         now = now.plusSeconds(60);
-        try (RunWriter writer = repository.begin(new RunId(SERIES, name))) {
+        try (RunWriter writer = repository.beginRun(new RunId(SERIES, name))) {
             return writer.commit(Json.object());
         }
     }
@@ -64,17 +64,17 @@ class SharedLocationTest {
                 .contains(second.id());
         assertThat(east.resolve(MONDAY)).isEqualTo(second.id());
         assertThat(west.resolve(MONDAY)).isEqualTo(MONDAY);
-        assertThatThrownBy(() -> west.begin(MONDAY)).hasMessageContaining("already exists");
+        assertThatThrownBy(() -> west.beginRun(MONDAY)).hasMessageContaining("already exists");
 
         west.delete(MONDAY);
-        assertThatThrownBy(() -> east.begin(MONDAY)).hasMessageContaining("already exists");
+        assertThatThrownBy(() -> east.beginRun(MONDAY)).hasMessageContaining("already exists");
     }
 
     @Test
-    void aWriterFencesOnlyThoseOfItsOwnCluster() {
-        try (RunWriter ofWest = west.begin(MONDAY);
-                RunWriter slow = east.begin(MONDAY);
-                RunWriter ofEast = east.begin(MONDAY)) {
+    void aWriterFencesOnlyWritersOfTheSameCluster() {
+        try (RunWriter ofWest = west.beginRun(MONDAY);
+                RunWriter slow = east.beginRun(MONDAY);
+                RunWriter ofEast = east.beginRun(MONDAY)) {
             assertThat(ofWest.commit(Json.object()).id()).isEqualTo(MONDAY);
             assertThat(ofEast.commit(Json.object()).id()).isEqualTo(MONDAY.qualified("east"));
             assertThatThrownBy(() -> slow.commit(Json.object())).hasMessageContaining("started again");
@@ -97,7 +97,7 @@ class SharedLocationTest {
     }
 
     @Test
-    void runsWithoutAClusterArePredecessorsUnlessTheyContinue() {
+    void runsWithoutAClusterIdAreAmbiguousOnlyIfTheyAreNewer() {
         write(withoutCluster, "before-upgrade", true);
         write(west, "after-upgrade", true);
         assertThat(newest(withoutCluster)).isEqualTo("after-upgrade");

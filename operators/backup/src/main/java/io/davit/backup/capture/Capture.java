@@ -76,7 +76,7 @@ public final class Capture {
                         source, NamespaceScope.of(source, homeNamespace, () -> api.list(Namespace.class, null))));
         VolumeSelector selector = new VolumeSelector(api, homeNamespace);
         CaptureResult result = new ObjectCapture(api).capture(scopes, run, context.progress(), selector::recordObject);
-        Consumer<String> warnings = warning -> RunWarnings.record(result.metadata(), warning);
+        Consumer<String> warnings = warning -> RunWarnings.addToMetadata(result.metadata(), warning);
         if (scopes.values().stream().anyMatch(NamespaceScope::isEmpty)) {
             warnings.accept("an item of spec.sources matches no namespace");
         }
@@ -85,7 +85,7 @@ public final class Capture {
         try (VolumeCapture volumes =
                 new VolumeCapture(client, api, data, snapshots, result.metadata(), context.progress())) {
             volumes.prepare(selector.select(sources, scopes));
-            selector.missing().forEach(volumes::addMissing);
+            selector.missingVolumes().forEach(volumes::addMissing);
             data.expectStreams(volumes.pendingStreamCount()
                     + sources.stream()
                             .filter(source -> source.command() != null)
@@ -102,21 +102,21 @@ public final class Capture {
                                     context.progress()
                                             .accept("running command "
                                                     + source.command().name());
-                                    data.copy(source.command(), warnings);
+                                    data.captureCommand(source.command(), warnings);
                                 }
                             }));
             volumes.finish();
-            Map<DataPath, String> omitted = selector.omitted();
+            Map<DataPath, String> omitted = selector.omittedVolumes();
             omitted.forEach((path, reason) -> warnings.accept(
                     "the data of PVC %s/%s is not backed up: %s".formatted(path.namespace(), path.name(), reason)));
-            List<DataPath> skipped = Stream.concat(omitted.keySet().stream(), volumes.failed().stream())
+            List<DataPath> skipped = Stream.concat(omitted.keySet().stream(), volumes.failedVolumes().stream())
                     .toList();
-            VolumeCoverage.record(result.metadata(), volumes.copied(), skipped);
+            VolumeCoverage.addToMetadata(result.metadata(), volumes.copiedVolumes(), skipped);
             new DataSummary(
-                            volumes.copied().size(),
+                            volumes.copiedVolumes().size(),
                             skipped.size(),
-                            context.meter().current().bytesDone())
-                    .record(result.metadata());
+                            context.meter().currentProgress().bytesDone())
+                    .writeTo(result.metadata());
             return result;
         } catch (RuntimeException e) {
             abort(api, result, homeNamespace, e);
@@ -150,7 +150,7 @@ public final class Capture {
     }
 
     /** Returns the names of the VolumeSnapshotContents that a run references. */
-    public static Set<String> snapshots(Run run) {
+    public static Set<String> snapshotContentNames(Run run) {
         Set<String> names = new HashSet<>();
         run.metadata().path(SNAPSHOTS_KEY).forEach(name -> names.add(name.asString()));
         return names;

@@ -24,7 +24,7 @@ import java.util.stream.StreamSupport;
  */
 final class CsiSnapshotter {
 
-    static final String JSON = "application/json";
+    static final String JSON_MEDIA_TYPE = "application/json";
     static final String MERGE_PATCH = "application/merge-patch+json";
     private static final String DEFAULT_CLASS_ANNOTATION = "snapshot.storage.kubernetes.io/is-default-class";
     private static final int NOT_FOUND = 404;
@@ -42,7 +42,7 @@ final class CsiSnapshotter {
      *
      * @param preferred the classes that take precedence over their driver's default
      */
-    Optional<String> classOf(PersistentVolumeClaim claim, List<String> preferred) {
+    Optional<String> findSnapshotClass(PersistentVolumeClaim claim, List<String> preferred) {
         String name = claim.getSpec().getStorageClassName();
         StorageClass storage = name == null || name.isEmpty()
                 ? null
@@ -51,7 +51,7 @@ final class CsiSnapshotter {
             return Optional.empty();
         }
         try {
-            JsonNode classes = api.read(VolumeSnapshots.classes().listUrl(), JsonNode.class)
+            JsonNode classes = api.read(VolumeSnapshots.classesPath().listUrl(), JsonNode.class)
                     .path("items");
             for (String desired : preferred) {
                 if (classes.valueStream().noneMatch(each -> name(each).equals(desired))) {
@@ -94,8 +94,8 @@ final class CsiSnapshotter {
      * @param homeNamespace the namespace of the Backup
      */
     static void release(ClusterClient api, String content, String homeNamespace) {
-        ObjectPath path = VolumeSnapshots.content(content);
-        ObjectNode released = ObjectJson.object();
+        ObjectPath path = VolumeSnapshots.contentPath(content);
+        ObjectNode released = ObjectJson.newObject();
         released.withObject("/spec").put("deletionPolicy", "Delete");
         sendUninterruptibly(() -> {
             JsonNode labels =
@@ -117,7 +117,7 @@ final class CsiSnapshotter {
     }
 
     private static void delete(ClusterClient api, ObjectPath path) {
-        sendUninterruptibly(() -> api.send("DELETE", path.url(), JSON, null));
+        sendUninterruptibly(() -> api.send("DELETE", path.url(), JSON_MEDIA_TYPE, null));
     }
 
     /**

@@ -90,20 +90,20 @@ final class DataCapture {
         return mover.parallelism();
     }
 
-    void copy(Command command, Consumer<String> warnings) {
+    void captureCommand(Command command, Consumer<String> warnings) {
 
         String namespace = Objects.requireNonNullElse(command.namespace(), homeNamespace);
         DataPath path = new DataPath(DataPath.COMMANDS, namespace, command.name());
         String image = command.image();
         if (image == null) {
             Pod pod = pods.awaitReadyPod(namespace, Objects.requireNonNull(command.podSelector()), Duration.ZERO);
-            stream(ExecPods.container(pod, command.container()), command.dump(), path, warnings);
+            streamCommandOutput(ExecPods.resolveContainer(pod, command.container()), command.dump(), path, warnings);
         } else {
             List<io.fabric8.kubernetes.api.model.EnvVar> environment =
                     Objects.requireNonNullElse(command.env(), List.of());
             try (HelperPod pod =
                     pods.start(HelperPodSpecs.withImage(namespace, image, environment), PodUser.NOBODY, TIMEOUT)) {
-                stream(pod.container(), command.dump(), path, warnings);
+                streamCommandOutput(pod.container(), command.dump(), path, warnings);
             }
         }
         entries.addDescriptor(path, api.toTree(command));
@@ -123,13 +123,13 @@ final class DataCapture {
         if (workload.isPresent() && volume.claim().getSpec().getAccessModes().contains("ReadWriteOncePod")) {
             throw inUseError(path, workload.get());
         }
-        Pod desired =
-                HelperPodSpecs.withVolume(path.namespace(), image(volume), path.name(), true, workload.orElse(null));
+        Pod desired = HelperPodSpecs.withVolume(
+                path.namespace(), dataMoverImage(volume), path.name(), true, workload.orElse(null));
         FileCopy.Mount inUse = preHooks.stream()
                         .anyMatch(hook -> hook.namespaceOr(homeNamespace).equals(path.namespace()))
                 ? FileCopy.Mount.FROZEN
                 : FileCopy.Mount.LIVE;
-        return copy(
+        return copyVolume(
                 volume,
                 desired,
                 workload,
@@ -142,19 +142,29 @@ final class DataCapture {
 
         DataPath path = volume.path();
         Optional<Pod> workload = pods.findPodUsing(path.namespace(), path.name());
-        return copy(
-                volume, clone.dataMover(image(volume), workload.orElse(null)), workload, FileCopy.Mount.CLONE, timeout);
+        return copyVolume(
+                volume,
+                clone.dataMoverPod(dataMoverImage(volume), workload.orElse(null)),
+                workload,
+                FileCopy.Mount.CLONE,
+                timeout);
     }
 
-    private String image(SelectedVolume volume) {
+    private String dataMoverImage(SelectedVolume volume) {
         return mover.imageFor(volume.settings().image(), volume.settings().image());
     }
 
     /** @param workload the pod that mounts the original */
-    private FileCopy copy(
+    private FileCopy copyVolume(
             SelectedVolume volume, Pod desired, Optional<Pod> workload, FileCopy.Mount mount, Duration timeout) {
         DataPath path = volume.path();
-        FileCopy copy = new FileCopy(volume, mount, image(volume), mover, entries, bytes -> progress.add(path, bytes));
+        FileCopy copy = new FileCopy(
+                volume,
+                mount,
+                dataMoverImage(volume),
+                mover,
+                entries,
+                bytes -> progress.addTransferredBytes(path, bytes));
         try {
             return Disruptions.retry(
                     () -> copyOnce(path, copy, desired, workload, timeout), () -> !entries.hasStream(path));
@@ -174,17 +184,17 @@ final class DataCapture {
             HelperPod first = pods.start(desired, Objects.requireNonNullElse(user, PodUser.NOBODY), timeout);
             try (VolumeFiles files = new VolumeFiles(client, first)) {
                 if (user != null) {
-                    return read(path, copy, files, user);
+                    return readFiles(path, copy, files, user);
                 }
-                user = files.owner().orElse(null);
+                user = files.findNonRootOwner().orElse(null);
                 if (files.isRoot() || user == null) {
-                    return read(path, copy, files, files.isRoot() ? user : PodUser.NOBODY);
+                    return readFiles(path, copy, files, files.isRoot() ? user : PodUser.NOBODY);
                 }
             }
             // Without root, only the files' owner is guaranteed to have read access.
             HelperPod second = pods.start(desired, user, timeout);
             try (VolumeFiles files = new VolumeFiles(client, second)) {
-                return read(path, copy, files, user);
+                return readFiles(path, copy, files, user);
             }
         } catch (IOException e) {
             throw new BackupException("CommandFailed", path + ": " + e.getMessage(), e);
@@ -205,15 +215,17 @@ final class DataCapture {
                                 + ": create a VolumeSnapshotClass for its driver, back it up with a command in that pod, or stop the pod");
     }
 
-    private FileCopy read(DataPath path, FileCopy copy, VolumeFiles files, @Nullable PodUser user) throws IOException {
+    private FileCopy readFiles(DataPath path, FileCopy copy, VolumeFiles files, @Nullable PodUser user)
+            throws IOException {
         if (progress.needsSize(parallelism())) {
-            files.size().ifPresent(bytes -> progress.setRemaining(path, bytes));
+            files.estimateSize().ifPresent(bytes -> progress.setRemaining(path, bytes));
         }
         copy.read(files, user);
         return copy;
     }
 
-    private void stream(PodContainer container, List<String> command, DataPath path, Consumer<String> warnings) {
+    private void streamCommandOutput(
+            PodContainer container, List<String> command, DataPath path, Consumer<String> warnings) {
         try {
             if (AcknowledgedCommand.isSupported(client, container)) {
                 try (AcknowledgedCommand running = AcknowledgedCommand.start(client, container, command)) {

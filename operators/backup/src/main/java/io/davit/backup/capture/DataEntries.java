@@ -20,8 +20,8 @@ import java.util.concurrent.ConcurrentHashMap;
 final class DataEntries {
 
     private final RunWriter run;
-    private final Set<DataPath> streamed = ConcurrentHashMap.newKeySet();
-    private final Set<DataPath> incomplete = ConcurrentHashMap.newKeySet();
+    private final Set<DataPath> streamedPaths = ConcurrentHashMap.newKeySet();
+    private final Set<DataPath> incompletePaths = ConcurrentHashMap.newKeySet();
 
     DataEntries(RunWriter run) {
         this.run = run;
@@ -29,16 +29,16 @@ final class DataEntries {
 
     /** Returns whether a stream was begun, which cannot be repeated within the run. */
     boolean hasStream(DataPath path) {
-        return streamed.contains(path);
+        return streamedPaths.contains(path);
     }
 
     /** Returns whether a transfer has broken off, in which case the run must not be committed. */
     boolean isIncomplete(DataPath path) {
-        return incomplete.contains(path);
+        return incompletePaths.contains(path);
     }
 
     void markIncomplete(DataPath path) {
-        incomplete.add(path);
+        incompletePaths.add(path);
     }
 
     synchronized void addStream(DataPath path, InputStream data) throws IOException {
@@ -49,9 +49,9 @@ final class DataEntries {
                     "Empty", path + ": the command produced no output, and empty backups are rejected");
         }
         output.unread(first);
-        streamed.add(path);
+        streamedPaths.add(path);
         markIncomplete(path);
-        run.add(path.data(), output);
+        run.add(path.dataPath(), output);
     }
 
     Optional<VolumeWriter> beginVolume(DataPath path) {
@@ -60,13 +60,13 @@ final class DataEntries {
 
     void addTree(DataPath path, StoredVolume volume) {
         markIncomplete(path);
-        run.add(path.tree(), volume.tree().getBytes(US_ASCII));
+        run.add(path.treePath(), volume.tree().getBytes(US_ASCII));
     }
 
     /** Completes the data with its descriptor. */
     void addDescriptor(DataPath path, JsonNode descriptor) {
         markIncomplete(path);
-        run.add(path.descriptor(), ObjectJson.write(descriptor));
-        incomplete.remove(path);
+        run.add(path.descriptorPath(), ObjectJson.write(descriptor));
+        incompletePaths.remove(path);
     }
 }

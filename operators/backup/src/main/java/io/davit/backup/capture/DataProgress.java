@@ -25,7 +25,7 @@ final class DataProgress {
 
     /** Returns whether a volume's size can contribute to the estimate. */
     synchronized boolean needsSize(int parallelism) {
-        return pendingTransfers <= parallelism && meter.current().totalBytes() == null;
+        return pendingTransfers <= parallelism && meter.currentProgress().totalBytes() == null;
     }
 
     synchronized void setRemaining(DataPath path, long bytes) {
@@ -33,9 +33,9 @@ final class DataProgress {
         updateEstimate();
     }
 
-    synchronized void add(DataPath path, long bytes) {
+    synchronized void addTransferredBytes(DataPath path, long bytes) {
         remainingBytes.computeIfPresent(path, (_, left) -> Math.max(0, left - bytes));
-        meter.add(bytes);
+        meter.addBytes(bytes);
     }
 
     synchronized void finish(DataPath path) {
@@ -47,8 +47,8 @@ final class DataProgress {
     private void updateEstimate() {
         if (pendingTransfers > 0
                 && remainingBytes.size() >= pendingTransfers
-                && meter.current().totalBytes() == null) {
-            meter.setExpectedBytes(meter.current().bytesDone()
+                && meter.currentProgress().totalBytes() == null) {
+            meter.setExpectedBytes(meter.currentProgress().bytesDone()
                     + remainingBytes.values().stream()
                             .mapToLong(Long::longValue)
                             .sum());

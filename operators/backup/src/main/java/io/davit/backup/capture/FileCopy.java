@@ -47,7 +47,7 @@ final class FileCopy {
     private final ResticTransfer transfer;
     private final TransferPosition position;
     private Optional<VolumeWriter> writer = Optional.empty();
-    private Optional<Restic.Result> uploaded = Optional.empty();
+    private Optional<Restic.Result> uploadResult = Optional.empty();
     private Optional<String> modifiedDatabase = Optional.empty();
     private @Nullable VolumeArchive archive;
 
@@ -78,17 +78,17 @@ final class FileCopy {
         Tar tar = files.detectTar();
         LiveDatabases databases = mount == Mount.LIVE || mount == Mount.FROZEN ? files.watchDatabases(excluded) : null;
         if (databases != null && mount == Mount.LIVE) {
-            databases.server().ifPresent(file -> {
-                throw databaseInUse("contains the files of a running database (%s)".formatted(file));
+            databases.serverMarkerFile().ifPresent(file -> {
+                throw databaseInUseError("contains the files of a running database (%s)".formatted(file));
             });
         }
         List<String> warnings = new ArrayList<>();
-        uploaded = files.transfer(
+        uploadResult = files.tryResticTransfer(
                 transfer,
                 this::view,
                 (restic, session) -> restic.backup(session, excluded, mount == Mount.CLONE, position));
-        if (uploaded.isPresent()) {
-            warnings.addAll(uploaded.get().warnings());
+        if (uploadResult.isPresent()) {
+            warnings.addAll(uploadResult.get().warnings());
         } else {
             writer.ifPresent(VolumeWriter::abandon);
             warnings.addAll(
@@ -96,9 +96,10 @@ final class FileCopy {
         }
         if (databases != null) {
             // Unlike tar, restic does not notice that a file changes while it is read.
-            List<String> changes = uploaded.isPresent() ? databases.modificationWarnings() : List.of();
+            List<String> changes = uploadResult.isPresent() ? databases.modificationWarnings() : List.of();
             warnings.addAll(changes);
-            modifiedDatabase = uploaded.isPresent() && changes.isEmpty() ? Optional.empty() : databases.findModified();
+            modifiedDatabase =
+                    uploadResult.isPresent() && changes.isEmpty() ? Optional.empty() : databases.findModified();
         }
         modifiedDatabase.ifPresent(file -> warnings.add(
                 "the database file %s was written while it was copied, and may be corrupt".formatted(file)));
@@ -112,9 +113,9 @@ final class FileCopy {
 
     /** Adds the files to the run, and returns warnings. This needs neither the data mover nor the application to be frozen. */
     List<String> finish(ClusterClient api) {
-        if (uploaded.isPresent()) {
+        if (uploadResult.isPresent()) {
             try (VolumeWriter finished = writer.orElseThrow()) {
-                entries.addTree(path, finished.finish(uploaded.get().bytes()));
+                entries.addTree(path, finished.finish(uploadResult.get().bytes()));
             } catch (FormatException e) {
                 throw new BackupException("CommandFailed", path + ": " + e.getMessage(), e);
             }
@@ -123,7 +124,7 @@ final class FileCopy {
         entries.addDescriptor(
                 path, ((ObjectNode) api.toTree(volume.settings())).set(VolumeArchive.FIELD, api.toTree(read)));
         if (modifiedDatabase.isPresent()) {
-            throw databaseInUse(
+            throw databaseInUseError(
                     "contains a database that was written while it was copied (%s)".formatted(modifiedDatabase.get()));
         }
         return Stream.concat(transfer.warning().stream(), read.warnings().stream())
@@ -131,7 +132,7 @@ final class FileCopy {
                 .toList();
     }
 
-    private BackupException databaseInUse(String problem) {
+    private BackupException databaseInUseError(String problem) {
         return new BackupException(
                 "DatabaseInUse",
                 "%s %s: back it up with a dump command or from a snapshot, or freeze it with a pre hook"

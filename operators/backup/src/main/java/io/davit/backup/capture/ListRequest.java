@@ -38,9 +38,9 @@ record ListRequest(
     }
 
     /**
-     * @param more additional query parameters
+     * @param extraQuery additional query parameters
      */
-    String url(String more) {
+    String url(String extraQuery) {
         List<String> query = new ArrayList<>();
         if (!labelSelector.isEmpty()) {
             query.add("labelSelector=" + encode(labelSelector));
@@ -48,7 +48,7 @@ record ListRequest(
         if (name != null) {
             query.add("fieldSelector=" + encode("metadata.name=" + name));
         }
-        query.add(more);
+        query.add(extraQuery);
         return resource.path(namespace) + "?" + String.join("&", query);
     }
 

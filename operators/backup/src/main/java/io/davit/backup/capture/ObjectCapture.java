@@ -70,16 +70,16 @@ final class ObjectCapture {
         for (int attempt = 1; ; attempt++) {
             try (Spool spool = new Spool()) {
                 Optional<ListSnapshot> snapshot =
-                        read(new ConsistentLister(api, spool), scopes, attempt == MAX_ATTEMPTS, progress);
+                        readLists(new ConsistentLister(api, spool), scopes, attempt == MAX_ATTEMPTS, progress);
                 if (snapshot.isPresent()) {
-                    return result(snapshot.get(), sources, write(snapshot.get(), run, progress, written));
+                    return toResult(snapshot.get(), sources, writeObjects(snapshot.get(), run, progress, written));
                 }
             }
             backoff();
         }
     }
 
-    private static CaptureResult result(ListSnapshot snapshot, List<Source> sources, Map<String, Long> counts) {
+    private static CaptureResult toResult(ListSnapshot snapshot, List<Source> sources, Map<String, Long> counts) {
         if (counts.isEmpty() && !snapshot.missing().isEmpty()) {
             MissingResource first = snapshot.missing().getFirst();
             throw new BackupException(
@@ -94,15 +94,15 @@ final class ObjectCapture {
                         .toList(),
                 snapshot.aggregatedResources(),
                 counts);
-        snapshot.missing().forEach(missing -> MissingResources.record(captureResult.metadata(), missing));
+        snapshot.missing().forEach(missing -> MissingResources.addToMetadata(captureResult.metadata(), missing));
         return captureResult;
     }
 
     /** Reads all lists. Returns empty if the revision expired, except on the last attempt. */
-    private Optional<ListSnapshot> read(
+    private Optional<ListSnapshot> readLists(
             ConsistentLister consistentLister,
             Map<Source, NamespaceScope> scopes,
-            boolean last,
+            boolean lastAttempt,
             Consumer<String> progress) {
         List<Source> sources = List.copyOf(scopes.keySet());
         // Get the revision first, so that discovery includes everything that existed at that revision.
@@ -111,14 +111,14 @@ final class ObjectCapture {
         List<ApiResource> served = discovery.resources();
         sources.forEach(source -> SourceSelector.rejectUnknown(source, discovery));
         List<ListRequest> parts = scopes.entrySet().stream()
-                .flatMap(each -> SourceSelector.of(each.getKey(), each.getValue(), served).stream())
+                .flatMap(each -> SourceSelector.listRequests(each.getKey(), each.getValue(), served).stream())
                 .distinct()
                 .toList();
         progress.accept("reading %d lists at revision %s".formatted(parts.size(), revision));
         try {
-            List<ListResult> lists = consistentLister.read(parts, revision, !last);
-            Optional<ListResult> definitions = listCrds(consistentLister, sources, served, revision, !last);
-            if (last || definitions.stream().allMatch(list -> CrdDiscoveryCheck.areServed(list, served))) {
+            List<ListResult> lists = consistentLister.read(parts, revision, !lastAttempt);
+            Optional<ListResult> definitions = listCrds(consistentLister, sources, served, revision, !lastAttempt);
+            if (lastAttempt || definitions.stream().allMatch(list -> CrdDiscoveryCheck.areServed(list, served))) {
                 rejectMissingNamespaces(lists);
                 List<MissingResource> missing = Stream.concat(
                                 sources.stream()
@@ -218,7 +218,7 @@ final class ObjectCapture {
     /**
      * @return the object count per resource
      */
-    private static Map<String, Long> write(
+    private static Map<String, Long> writeObjects(
             ListSnapshot snapshot, RunWriter run, Consumer<String> progress, Consumer<ObjectPath> listener) {
         Map<String, Long> counts = new TreeMap<>();
         Set<String> written = new HashSet<>();

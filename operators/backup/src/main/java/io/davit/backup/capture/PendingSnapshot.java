@@ -54,7 +54,7 @@ final class PendingSnapshot implements AutoCloseable {
         this.snapshotClass = snapshotClass;
         this.homeNamespace = homeNamespace;
         this.run = run;
-        this.path = VolumeSnapshots.snapshot(claim.getMetadata().getNamespace(), "davit-" + UUID.randomUUID());
+        this.path = VolumeSnapshots.snapshotPath(claim.getMetadata().getNamespace(), "davit-" + UUID.randomUUID());
         ObjectNode desired = withMarkerLabel("true", run);
         desired.put("apiVersion", VolumeSnapshots.API_VERSION).put("kind", "VolumeSnapshot");
         desired.withObject("/metadata").put("name", path.name());
@@ -62,13 +62,13 @@ final class PendingSnapshot implements AutoCloseable {
                 .put("volumeSnapshotClassName", snapshotClass)
                 .putObject("source")
                 .put("persistentVolumeClaimName", claim.getMetadata().getName());
-        this.uid = api.send("POST", path.listUrl(), CsiSnapshotter.JSON, desired, JsonNode.class)
+        this.uid = api.send("POST", path.listUrl(), CsiSnapshotter.JSON_MEDIA_TYPE, desired, JsonNode.class)
                 .at("/metadata/uid")
                 .asText();
     }
 
     private static ObjectNode withMarkerLabel(String label, RunId run) {
-        ObjectNode object = ObjectJson.object();
+        ObjectNode object = ObjectJson.newObject();
         object.withObject("/metadata/labels").put(VolumeSnapshots.LABEL, label);
         object.withObject("/metadata/annotations").put(VolumeSnapshots.UNCOMMITTED_ANNOTATION, run.toString());
         return object;
@@ -141,7 +141,7 @@ final class PendingSnapshot implements AutoCloseable {
         ObjectNode patch = withMarkerLabel(homeNamespace, run);
         patch.withObject("/spec").put("deletionPolicy", policy);
         return api.send(
-                "PATCH", VolumeSnapshots.content(name).url(), CsiSnapshotter.MERGE_PATCH, patch, JsonNode.class);
+                "PATCH", VolumeSnapshots.contentPath(name).url(), CsiSnapshotter.MERGE_PATCH, patch, JsonNode.class);
     }
 
     /** Keeps the VolumeSnapshotContent once it is ready, and returns the record needed to restore and release it. */
@@ -150,7 +150,7 @@ final class PendingSnapshot implements AutoCloseable {
         String name = Objects.requireNonNull(contentName);
         JsonNode kept = setDeletionPolicy(name, "Retain");
         retained = true;
-        ObjectNode record = ObjectJson.object();
+        ObjectNode record = ObjectJson.newObject();
         record.put("content", name);
         record.put("class", snapshotClass);
         record.put("size", size);

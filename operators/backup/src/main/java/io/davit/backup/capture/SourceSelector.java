@@ -26,7 +26,7 @@ final class SourceSelector {
     /**
      * @param served all resources that the cluster serves
      */
-    static List<ListRequest> of(Source source, NamespaceScope scope, List<ApiResource> served) {
+    static List<ListRequest> listRequests(Source source, NamespaceScope scope, List<ApiResource> served) {
         ResourceFilter names = ResourceFilter.of(source.resources(), source.excludedResources());
         String labels = formatSelector(source.selector());
         List<ListRequest> parts = new ArrayList<>();
@@ -67,7 +67,7 @@ final class SourceSelector {
         ResourceFilter names = ResourceFilter.of(source.resources(), source.excludedResources());
         List<MissingResource> missing = new ArrayList<>();
         for (String version : discovery.failed().keySet()) {
-            String group = group(version);
+            String group = groupOf(version);
             boolean discovered =
                     discovery.resources().stream().anyMatch(each -> each.group().equals(group));
             boolean desired = names.includes("*." + group)
@@ -80,7 +80,7 @@ final class SourceSelector {
         return missing;
     }
 
-    private static String group(String groupVersion) {
+    private static String groupOf(String groupVersion) {
         return groupVersion.substring(0, groupVersion.indexOf('/'));
     }
 

@@ -45,10 +45,10 @@ public final class UncommittedSnapshots {
      * Keeps the snapshots that a run references and deletes the others taken for it. The run must not be committed
      * concurrently.
      *
-     * @param copy empty if the run is not committed
+     * @param committedRun empty if the run is not committed
      */
-    public static void commitOrDelete(ClusterClient api, RunId id, Optional<Run> copy) {
-        Set<String> required = copy.map(Capture::snapshots).orElse(Set.of());
+    public static void commitOrDelete(ClusterClient api, RunId id, Optional<Run> committedRun) {
+        Set<String> required = committedRun.map(Capture::snapshotContentNames).orElse(Set.of());
         listAll(api).filter(each -> each.run().equals(id.toString())).forEach(each -> {
             if (!each.isContent()) {
                 CsiSnapshotter.deleteWithClone(api, each.path(), each.uid());
@@ -67,7 +67,7 @@ public final class UncommittedSnapshots {
      * @param isFinished tests the namespace and the name of a BackupRun
      */
     public static void deleteTemporary(ClusterClient api, BiPredicate<String, String> isFinished) {
-        list(api, VolumeSnapshots.snapshots()).forEach(each -> {
+        list(api, VolumeSnapshots.snapshotsPath()).forEach(each -> {
             String[] run = each.run().split("/", -1);
             try {
                 if (run.length == 3 && isFinished.test(run[0], run[2])) {
@@ -80,7 +80,7 @@ public final class UncommittedSnapshots {
     }
 
     /** Returns the runs of a series that have unsettled snapshots older than the given time. */
-    public static Set<RunId> runs(ClusterClient api, String series, Instant before) {
+    public static Set<RunId> findAffectedRuns(ClusterClient api, String series, Instant before) {
         return listAll(api)
                 .filter(each -> each.createdAt().isBefore(before))
                 .map(UncommittedSnapshot::run)
@@ -90,17 +90,17 @@ public final class UncommittedSnapshots {
     }
 
     private static JsonNode removeAnnotationPatch() {
-        return ObjectJson.object()
+        return ObjectJson.newObject()
                 .set(
                         "metadata",
-                        ObjectJson.object()
+                        ObjectJson.newObject()
                                 .set(
                                         "annotations",
-                                        ObjectJson.object().putNull(VolumeSnapshots.UNCOMMITTED_ANNOTATION)));
+                                        ObjectJson.newObject().putNull(VolumeSnapshots.UNCOMMITTED_ANNOTATION)));
     }
 
     private static Stream<UncommittedSnapshot> listAll(ClusterClient api) {
-        return Stream.of(VolumeSnapshots.snapshots(), VolumeSnapshots.contents())
+        return Stream.of(VolumeSnapshots.snapshotsPath(), VolumeSnapshots.contentsPath())
                 .flatMap(kind -> list(api, kind))
                 .filter(each -> !each.run().isEmpty());
     }

@@ -41,7 +41,7 @@ import tools.jackson.databind.node.ObjectNode;
 final class VolumeCapture implements AutoCloseable {
 
     private static final Logger LOG = LoggerFactory.getLogger(VolumeCapture.class);
-    private static final int MAX_MISSING = 100;
+    private static final int MAX_MISSING_VOLUMES = 100;
     private static final int QUOTA_ATTEMPTS = 20;
 
     /** A volume that has been neither backed up nor given up. */
@@ -74,8 +74,8 @@ final class VolumeCapture implements AutoCloseable {
     private final Set<String> permittedNamespaces = new HashSet<>();
     private @Nullable Set<String> classesWithUnclaimedVolumes;
     private final Backup.Snapshots snapshots;
-    private final List<DataPath> copied = new CopyOnWriteArrayList<>();
-    private final List<DataPath> failed = new ArrayList<>();
+    private final List<DataPath> copiedVolumes = new CopyOnWriteArrayList<>();
+    private final List<DataPath> failedVolumes = new ArrayList<>();
 
     /**
      * @param metadata the run's metadata
@@ -99,7 +99,7 @@ final class VolumeCapture implements AutoCloseable {
     /** Chooses the method of each volume and checks its prerequisites, without changing anything. */
     void prepare(List<SelectedVolume> volumes) {
         volumes.forEach(volume -> tasks.add(new Task(volume)));
-        attempt(tasks, this::prepare);
+        runStep(tasks, this::prepare);
     }
 
     private void prepare(Task task) {
@@ -112,7 +112,8 @@ final class VolumeCapture implements AutoCloseable {
         VolumeMethod requested = volume.settings().method();
         Optional<String> snapshotClass = requested == VolumeMethod.Files
                 ? Optional.empty()
-                : snapshotter.classOf(volume.claim(), Objects.requireNonNullElse(snapshots.classNames(), List.of()));
+                : snapshotter.findSnapshotClass(
+                        volume.claim(), Objects.requireNonNullElse(snapshots.classNames(), List.of()));
         if (snapshotClass.isPresent()) {
             task.snapshotClass = snapshotClass.get();
             task.method = Objects.requireNonNullElse(requested, VolumeMethod.Snapshot);
@@ -165,15 +166,15 @@ final class VolumeCapture implements AutoCloseable {
         List<Task> withSnapshot = matching.stream()
                 .filter(task -> task.method != VolumeMethod.Files)
                 .toList();
-        attempt(
+        runStep(
                 withSnapshot,
                 task -> task.snapshot = new PendingSnapshot(
                         api, task.volume.claim(), task.snapshotClass, snapshots, data.homeNamespace(), data.runId()));
-        attempt(withSnapshot, task -> {
+        runStep(withSnapshot, task -> {
             progress.accept("taking a snapshot of " + task.volume);
             Objects.requireNonNull(task.snapshot).awaitTaken();
         });
-        attemptInParallel(
+        runStepInParallel(
                 matching.stream()
                         .filter(task -> task.method == VolumeMethod.Files)
                         .toList(),
@@ -185,14 +186,14 @@ final class VolumeCapture implements AutoCloseable {
 
     /** Retains the snapshots or copies their files, and adds all volumes to the run. */
     void finish() {
-        attemptInParallel(tasks, task -> {
+        runStepInParallel(tasks, task -> {
             if (task.snapshot != null) {
                 finishSnapshot(task, task.snapshot);
             }
             if (task.files != null) {
                 task.files.finish(api).forEach(this::warn);
             }
-            copied.add(task.volume.path());
+            copiedVolumes.add(task.volume.path());
             finishTask(task);
         });
     }
@@ -215,36 +216,36 @@ final class VolumeCapture implements AutoCloseable {
         }
     }
 
-    List<DataPath> copied() {
-        return copied;
+    List<DataPath> copiedVolumes() {
+        return copiedVolumes;
     }
 
-    List<DataPath> failed() {
-        return failed;
+    List<DataPath> failedVolumes() {
+        return failedVolumes;
     }
 
     /** Makes the run partial. */
     synchronized void addMissing(DataPath volume, String cause) {
-        failed.add(volume);
-        MissingResources.record(
+        failedVolumes.add(volume);
+        MissingResources.addToMetadata(
                 metadata,
-                failed.size() <= MAX_MISSING
+                failedVolumes.size() <= MAX_MISSING_VOLUMES
                         ? new MissingResource(volume.toString(), cause)
                         : new MissingResource("volumes/*", "more volumes failed than can be listed"));
     }
 
     /** A quota or a node may have capacity for only one data mover or clone, so volumes that found none are repeated one by one. */
-    private void attemptInParallel(List<Task> candidates, Consumer<Task> step) {
+    private void runStepInParallel(List<Task> candidates, Consumer<Task> step) {
         List<Task> all = List.copyOf(candidates);
         if (data.parallelism() == 1 || all.size() == 1) {
-            attempt(all, step);
+            runStep(all, step);
             return;
         }
         List<Task> deferred = new CopyOnWriteArrayList<>();
         Parallel.forEach(
                 data.parallelism(),
                 all,
-                task -> attempt(List.of(task), _ -> {
+                task -> runStep(List.of(task), _ -> {
                     if (!tryStep(task, step, VolumeCapture::isOutOfCapacity)) {
                         deferred.add(task);
                     }
@@ -253,7 +254,7 @@ final class VolumeCapture implements AutoCloseable {
         // Existing clones come first, because they hold the quota that the others need.
         deferred.sort(Comparator.comparing(task -> task.clone == null));
         Set<String> full = new HashSet<>();
-        attempt(deferred, task -> {
+        runStep(deferred, task -> {
             String namespace = task.volume.path().namespace();
             // The quota controller takes a moment to notice a deletion.
             for (int attempts = 0; attempts < QUOTA_ATTEMPTS && !full.contains(namespace); attempts++) {
@@ -290,7 +291,7 @@ final class VolumeCapture implements AutoCloseable {
                 && cause.message().contains("exceeded quota");
     }
 
-    private void attempt(List<Task> candidates, Consumer<Task> step) {
+    private void runStep(List<Task> candidates, Consumer<Task> step) {
         for (Task task : candidates.stream().filter(tasks::contains).toList()) {
             try {
                 step.accept(task);
@@ -317,7 +318,7 @@ final class VolumeCapture implements AutoCloseable {
     }
 
     private synchronized void warn(String warning) {
-        RunWarnings.record(metadata, warning);
+        RunWarnings.addToMetadata(metadata, warning);
     }
 
     private void finishTask(Task task) {

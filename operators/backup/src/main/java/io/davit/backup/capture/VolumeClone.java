@@ -40,8 +40,8 @@ final class VolumeClone {
         this.api = api;
         this.original = original;
         this.name = snapshot.name();
-        Quantity size =
-                size(original.claim(), snapshot.awaitReady().path("restoreSize").asText("0"));
+        Quantity size = requiredSize(
+                original.claim(), snapshot.awaitReady().path("restoreSize").asText("0"));
         api.create(new PersistentVolumeClaimBuilder()
                 .withNewMetadata()
                 .withNamespace(original.path().namespace())
@@ -75,7 +75,7 @@ final class VolumeClone {
     }
 
     /** Returns the largest known size, because drivers reject a volume that is smaller than its snapshot. */
-    private static Quantity size(PersistentVolumeClaim claim, String restoreSize) {
+    private static Quantity requiredSize(PersistentVolumeClaim claim, String restoreSize) {
         return Stream.of(
                         claim.getSpec().getResources().getRequests(),
                         Optional.ofNullable(claim.getStatus())
@@ -125,7 +125,7 @@ final class VolumeClone {
      *
      * @param workload the pod that mounts the original, if any
      */
-    Pod dataMover(String image, @Nullable Pod workload) {
+    Pod dataMoverPod(String image, @Nullable Pod workload) {
         Pod pod = HelperPodSpecs.withVolume(original.path().namespace(), image, name, true, workload);
         // With WaitForFirstConsumer, only the scheduler starts provisioning.
         pod.getSpec().setNodeName(null);

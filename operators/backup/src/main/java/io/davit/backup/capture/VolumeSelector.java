@@ -35,9 +35,9 @@ final class VolumeSelector {
 
     private final ClusterClient api;
     private final String homeNamespace;
-    private final Map<DataPath, SelectedVolume> selected = new LinkedHashMap<>();
-    private final Map<DataPath, String> omitted = new LinkedHashMap<>();
-    private final Map<DataPath, String> missing = new LinkedHashMap<>();
+    private final Map<DataPath, SelectedVolume> selectedVolumes = new LinkedHashMap<>();
+    private final Map<DataPath, String> omittedVolumes = new LinkedHashMap<>();
+    private final Map<DataPath, String> missingVolumes = new LinkedHashMap<>();
 
     /**
      * @param homeNamespace the Backup's namespace
@@ -50,7 +50,7 @@ final class VolumeSelector {
     /** Notes an object of the backup. A PVC counts as omitted until it is selected. */
     void recordObject(ObjectPath object) {
         if (object.resource().equals("persistentvolumeclaims")) {
-            omitted.put(
+            omittedVolumes.put(
                     new DataPath(DataPath.VOLUMES, String.valueOf(object.namespace()), object.name()),
                     "no source selects it; see kubectl explain backup.spec.sources.volumes");
         }
@@ -68,24 +68,24 @@ final class VolumeSelector {
                 discover(source, source.volumes(), scope);
             }
         });
-        missing.keySet().removeAll(selected.keySet());
-        omitted.keySet().removeAll(missing.keySet());
-        omitted.keySet().removeAll(selected.keySet());
-        return List.copyOf(selected.values());
+        missingVolumes.keySet().removeAll(selectedVolumes.keySet());
+        omittedVolumes.keySet().removeAll(missingVolumes.keySet());
+        omittedVolumes.keySet().removeAll(selectedVolumes.keySet());
+        return List.copyOf(selectedVolumes.values());
     }
 
     /** Returns the PVCs that were not selected, with the reasons. */
-    Map<DataPath, String> omitted() {
-        return omitted;
+    Map<DataPath, String> omittedVolumes() {
+        return omittedVolumes;
     }
 
     /** Returns the PVCs that pods of the backup use, and that are neither selected nor deliberately excluded. */
-    Map<DataPath, String> missing() {
-        return missing;
+    Map<DataPath, String> missingVolumes() {
+        return missingVolumes;
     }
 
     private void add(SelectedVolume volume) {
-        selected.putIfAbsent(volume.path(), volume);
+        selectedVolumes.putIfAbsent(volume.path(), volume);
     }
 
     private PersistentVolumeClaim getNamedClaim(Volume volume) {
@@ -121,12 +121,12 @@ final class VolumeSelector {
                         add(new SelectedVolume(
                                 source, claim, settings, scope.explicitNames().contains(path.namespace())));
                     } else if (exclusion.isEmpty() && isMounted.test(path)) {
-                        missing.put(
+                        missingVolumes.put(
                                 path,
                                 "a pod mounts PVC %s/%s, but %s"
                                         .formatted(path.namespace(), path.name(), reason.get()));
                     } else if (matches(source.selector(), claim)) {
-                        omitted.put(path, reason.get());
+                        omittedVolumes.put(path, reason.get());
                     }
                 });
     }

@@ -82,14 +82,14 @@ public final class StoredRunSynchronizer {
     private Optional<Condition> synchronize(
             BackupLocation location, Supplier<List<Run>> stored, Predicate<String> covered) {
         return lock.call(Resources.describe(location), () -> {
-            List<StoredRun.Spec> runs = new ArrayList<>(StoredRuns.describe(Resources.name(location), stored.get()));
+            List<StoredRun.Spec> runs = new ArrayList<>(StoredRuns.toSpecs(Resources.name(location), stored.get()));
             try {
                 List<StoredRun> live = listExisting(location);
                 live.stream()
                         .map(StoredRun::getSpec)
                         .filter(run -> !covered.test(run.backup()))
                         .forEach(runs::add);
-                write(location, StoredRuns.select(runs, MAX_STORED_RUNS), live);
+                write(location, StoredRuns.selectNewest(runs, MAX_STORED_RUNS), live);
             } catch (KubernetesClientException e) {
                 FailureCause cause = FailureCause.of(e);
                 return unlistedRunsCondition(cause.reason(), "Cannot update the StoredRuns: " + cause.message());
@@ -113,7 +113,7 @@ public final class StoredRunSynchronizer {
 
     private void write(BackupLocation location, List<StoredRun.Spec> runs, List<StoredRun> live) {
         Map<String, StoredRun> missing = new LinkedHashMap<>();
-        runs.forEach(run -> missing.put(StoredRuns.name(run), StoredRuns.toStoredRun(location, run)));
+        runs.forEach(run -> missing.put(StoredRuns.objectName(run), StoredRuns.toStoredRun(location, run)));
         for (StoredRun existing : live) {
             StoredRun desired = missing.remove(Resources.name(existing));
             if (desired == null) {

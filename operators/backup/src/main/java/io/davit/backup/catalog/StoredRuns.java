@@ -31,7 +31,7 @@ final class StoredRuns {
     private StoredRuns() {}
 
     /** Describes the runs of Backups. Messages are omitted, because they can quote the backed-up objects. */
-    static List<StoredRun.Spec> describe(String location, List<Run> runs) {
+    static List<StoredRun.Spec> toSpecs(String location, List<Run> runs) {
         return runs.stream()
                 .filter(run -> BACKUP_SERIES.matcher(run.id().series()).matches())
                 .map(run -> new StoredRun.Spec(
@@ -40,7 +40,7 @@ final class StoredRuns {
                         new LocalObjectReference(location),
                         run.cluster().orElse(DeletionCandidate.UNKNOWN_CLUSTER),
                         run.started().truncatedTo(ChronoUnit.SECONDS),
-                        quantity(run.bytes()),
+                        formatQuantity(run.bytes()),
                         run.isVerified(),
                         run.isPartial()))
                 .toList();
@@ -50,7 +50,7 @@ final class StoredRuns {
      * Selects the newest run of each Backup and cluster, then the second newest, and so on, so that frequent Backups do
      * not displace others. Verified and unverified runs are ranked separately for the same reason.
      */
-    static List<StoredRun.Spec> select(List<StoredRun.Spec> runs, int limit) {
+    static List<StoredRun.Spec> selectNewest(List<StoredRun.Spec> runs, int limit) {
         record Group(String backup, String cluster, boolean verified) {}
         record Ranked(int rank, StoredRun.Spec run) {}
         Map<Group, Integer> counts = new HashMap<>();
@@ -74,7 +74,7 @@ final class StoredRuns {
         StoredRun object = new StoredRun();
         object.setMetadata(new ObjectMetaBuilder()
                 .withNamespace(location.getMetadata().getNamespace())
-                .withName(name(run))
+                .withName(objectName(run))
                 .withLabels(labels)
                 .addNewOwnerReference()
                 .withApiVersion(location.getApiVersion())
@@ -89,7 +89,7 @@ final class StoredRuns {
     }
 
     /** The suffix distinguishes runs that have the same name in other locations or Backups. */
-    static String name(StoredRun.Spec run) {
+    static String objectName(StoredRun.Spec run) {
         String id = run.locationRef().getName() + "/" + run.backup() + "/" + run.run();
         String hash = UUID.nameUUIDFromBytes(id.getBytes(StandardCharsets.UTF_8))
                 .toString()
@@ -98,7 +98,7 @@ final class StoredRuns {
         return (prefix.replaceAll("[^a-z0-9]", "-") + "-" + hash).replaceFirst("^-+", "");
     }
 
-    private static String quantity(long bytes) {
+    private static String formatQuantity(long bytes) {
         long amount = bytes;
         for (String suffix : List.of("", "Ki", "Mi", "Gi")) {
             if (amount < 10 * 1024) {

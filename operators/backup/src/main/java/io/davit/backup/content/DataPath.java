@@ -33,21 +33,21 @@ public record DataPath(String kind, String namespace, String name) {
     }
 
     /** Returns the path of the descriptor, which holds the source as specified in the Backup. */
-    public String descriptor() {
+    public String descriptorPath() {
         return this + "/" + DESCRIPTOR;
     }
 
     /** Returns the path of the data: a tar archive of a volume, or the output of a command. */
-    public String data() {
+    public String dataPath() {
         return this + "/" + CONTENT;
     }
 
     /** Returns the path that holds the ID of a volume's root tree instead, if its files are in a restic repository. */
-    public String tree() {
+    public String treePath() {
         return this + "/" + TREE;
     }
 
-    /** Parses the path of a {@linkplain #tree tree}; empty for any other path. */
+    /** Parses the path of a {@linkplain #treePath tree}; empty for any other path. */
     public static Optional<DataPath> parseTree(String path) {
         return path.endsWith("/" + TREE)
                 ? parse(path.substring(0, path.length() - TREE.length()) + DESCRIPTOR)

@@ -18,7 +18,7 @@ public final class FieldDiff {
     private final boolean ignoreAdditions;
     private final boolean detailed;
     private final List<String> differences = new ArrayList<>();
-    private int omitted;
+    private int omittedCount;
 
     private FieldDiff(boolean secret, boolean ignoreAdditions, boolean detailed) {
         this.detailed = detailed;
@@ -51,8 +51,8 @@ public final class FieldDiff {
     public static List<String> detailedDiff(JsonNode backup, JsonNode changed, boolean secret) {
         FieldDiff fieldDiff = new FieldDiff(secret, false, true);
         fieldDiff.compare("", backup, changed);
-        if (fieldDiff.omitted > 0) {
-            fieldDiff.differences.add("and %d more".formatted(fieldDiff.omitted));
+        if (fieldDiff.omittedCount > 0) {
+            fieldDiff.differences.add("and %d more".formatted(fieldDiff.omittedCount));
         }
         return fieldDiff.differences;
     }
@@ -81,7 +81,7 @@ public final class FieldDiff {
                 compare(path + "[" + i + "]", backup.get(i), existing.get(i));
             }
         } else if (differences.size() == MAX_DETAILED_DIFFERENCES) {
-            omitted++;
+            omittedCount++;
         } else {
             differences.add(
                     path + (secret ? "" : " (%s, was %s)".formatted(formatValue(existing), formatValue(backup))));

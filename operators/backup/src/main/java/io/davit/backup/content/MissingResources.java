@@ -15,7 +15,7 @@ public final class MissingResources {
     private MissingResources() {}
 
     /** Records a missing resource, keeping only its first cause. */
-    public static void record(ObjectNode metadata, MissingResource missing) {
+    public static void addToMetadata(ObjectNode metadata, MissingResource missing) {
         String cause = missing.cause();
         metadata.withObjectProperty(Run.MISSING_KEY)
                 .putIfAbsent(
@@ -27,11 +27,11 @@ public final class MissingResources {
     }
 
     /** Returns the missing resources; empty for a complete run. */
-    public static List<MissingResource> of(Run run) {
-        return of(run.metadata());
+    public static List<MissingResource> read(Run run) {
+        return read(run.metadata());
     }
 
-    public static List<MissingResource> of(JsonNode metadata) {
+    public static List<MissingResource> read(JsonNode metadata) {
         return metadata.path(Run.MISSING_KEY).properties().stream()
                 .map(each -> new MissingResource(each.getKey(), each.getValue().asString()))
                 .toList();

@@ -42,7 +42,7 @@ public final class ObjectJson {
     }
 
     /** Returns an empty object. */
-    public static ObjectNode object() {
+    public static ObjectNode newObject() {
         return MAPPER.createObjectNode();
     }
 

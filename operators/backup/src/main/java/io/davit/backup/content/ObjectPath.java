@@ -106,7 +106,7 @@ public record ObjectPath(
      * Returns the path of the exported file: {@code namespaces/shop/deployments.apps/web.yaml}, or {@code cluster/…}
      * for a cluster-scoped object.
      */
-    public String file() {
+    public String exportFilePath() {
         return (namespace == null ? "cluster" : "namespaces/" + namespace) + "/" + resource() + "/" + name + ".yaml";
     }
 

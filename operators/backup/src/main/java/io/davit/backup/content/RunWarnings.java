@@ -10,8 +10,8 @@ import tools.jackson.databind.node.ObjectNode;
 /** Records a run's warnings in its metadata. All are counted, and the first 100 are kept. */
 public final class RunWarnings {
 
-    private static final String WARNINGS = "warnings";
-    private static final String COUNT = "warningCount";
+    private static final String WARNINGS_FIELD = "warnings";
+    private static final String COUNT_FIELD = "warningCount";
 
     /** The key that earlier releases wrote. */
     private static final String FILE_WARNINGS = "fileWarnings";
@@ -21,17 +21,17 @@ public final class RunWarnings {
 
     private RunWarnings() {}
 
-    public static void record(ObjectNode metadata, String warning) {
-        metadata.put(COUNT, metadata.path(COUNT).asLong(0) + 1);
-        ArrayNode retained = metadata.withArrayProperty(WARNINGS);
+    public static void addToMetadata(ObjectNode metadata, String warning) {
+        metadata.put(COUNT_FIELD, metadata.path(COUNT_FIELD).asLong(0) + 1);
+        ArrayNode retained = metadata.withArrayProperty(WARNINGS_FIELD);
         if (retained.size() < MAX_WARNINGS) {
             retained.add(warning.length() > MAX_LENGTH ? warning.substring(0, MAX_LENGTH) + "…" : warning);
         }
     }
 
     /** Returns the first 100 warnings. */
-    public static List<String> of(Run run) {
-        return Stream.of(WARNINGS, FILE_WARNINGS)
+    public static List<String> read(Run run) {
+        return Stream.of(WARNINGS_FIELD, FILE_WARNINGS)
                 .flatMap(key -> run.metadata().path(key).valueStream())
                 .map(JsonNode::asString)
                 .limit(MAX_WARNINGS)
@@ -39,7 +39,7 @@ public final class RunWarnings {
     }
 
     public static long count(Run run) {
-        return run.metadata().path(COUNT).asLong(0)
+        return run.metadata().path(COUNT_FIELD).asLong(0)
                 + run.metadata().path(FILE_WARNINGS).size();
     }
 }

@@ -16,14 +16,14 @@ import tools.jackson.databind.node.ObjectNode;
 /** Records which PVCs a run has the data of, and which it saw but skipped, so that no volume loses its last backup. */
 public final class VolumeCoverage {
 
-    private static final String COPIED = "copiedVolumes";
-    private static final String SKIPPED = "skippedVolumes";
+    private static final String COPIED_FIELD = "copiedVolumes";
+    private static final String SKIPPED_FIELD = "skippedVolumes";
 
     private VolumeCoverage() {}
 
-    public static void record(ObjectNode metadata, Collection<DataPath> copied, Collection<DataPath> skipped) {
-        copied.stream().map(DataPath::toString).forEach(metadata.putArray(COPIED)::add);
-        skipped.stream().map(DataPath::toString).forEach(metadata.putArray(SKIPPED)::add);
+    public static void addToMetadata(ObjectNode metadata, Collection<DataPath> copied, Collection<DataPath> skipped) {
+        copied.stream().map(DataPath::toString).forEach(metadata.putArray(COPIED_FIELD)::add);
+        skipped.stream().map(DataPath::toString).forEach(metadata.putArray(SKIPPED_FIELD)::add);
     }
 
     /**
@@ -34,7 +34,7 @@ public final class VolumeCoverage {
     public static List<Run> withoutLastVolumeBackups(List<Run> expired, List<Run> runs, Repository repository) {
         Set<String> desired = runs.stream()
                 .filter(run -> !expired.contains(run))
-                .flatMap(run -> names(run, SKIPPED))
+                .flatMap(run -> volumeNames(run, SKIPPED_FIELD))
                 .collect(Collectors.toCollection(HashSet::new));
         List<Run> deletable = new ArrayList<>(expired);
         for (Run run : runs) {
@@ -50,8 +50,8 @@ public final class VolumeCoverage {
 
     /** Runs of earlier releases have no record, so their entries are read. */
     private static Set<String> backedUpVolumes(Run run, Repository repository) {
-        if (run.metadata().has(COPIED)) {
-            return names(run, COPIED).collect(Collectors.toSet());
+        if (run.metadata().has(COPIED_FIELD)) {
+            return volumeNames(run, COPIED_FIELD).collect(Collectors.toSet());
         }
         try (RunReader reader = repository.read(run.id());
                 var entries = reader.entries()) {
@@ -61,7 +61,7 @@ public final class VolumeCoverage {
         }
     }
 
-    private static Stream<String> names(Run run, String key) {
+    private static Stream<String> volumeNames(Run run, String key) {
         return run.metadata().path(key).valueStream().map(JsonNode::asString);
     }
 }

@@ -24,23 +24,23 @@ public final class VolumeSnapshots {
     private VolumeSnapshots() {}
 
     /** Returns the path of the VolumeSnapshots in all namespaces. */
-    public static ObjectPath snapshots() {
+    public static ObjectPath snapshotsPath() {
         return path("volumesnapshots", null, "");
     }
 
-    public static ObjectPath contents() {
+    public static ObjectPath contentsPath() {
         return path("volumesnapshotcontents", null, "");
     }
 
-    public static ObjectPath snapshot(String namespace, String name) {
+    public static ObjectPath snapshotPath(String namespace, String name) {
         return path("volumesnapshots", namespace, name);
     }
 
-    public static ObjectPath content(String name) {
+    public static ObjectPath contentPath(String name) {
         return path("volumesnapshotcontents", null, name);
     }
 
-    public static ObjectPath classes() {
+    public static ObjectPath classesPath() {
         return path("volumesnapshotclasses", null, "");
     }
 

@@ -92,8 +92,8 @@ public final class GitExporter implements RunWriter {
     }
 
     /** Checks that the repository is reachable. */
-    public static void check(BackupLocation.Git settings, @Nullable GitCredentials login) {
-        GitRemote.of(settings, login).exists();
+    public static void checkReachable(BackupLocation.Git settings, @Nullable GitCredentials login) {
+        GitRemote.of(settings, login).branchExists();
     }
 
     public static GitExporter begin(
@@ -129,15 +129,15 @@ public final class GitExporter implements RunWriter {
         if (object.isEmpty()) {
             throw dataNotSupported();
         }
-        Optional<ObjectNode> plain = ManifestSanitizer.of(object.get(), ObjectJson.read(path, content));
+        Optional<ObjectNode> plain = ManifestSanitizer.sanitize(object.get(), ObjectJson.read(path, content));
         if (plain.isPresent()) {
             byte[] text = yaml.asYaml(plain.get()).getBytes(StandardCharsets.UTF_8);
             bytes.addAndGet(text.length);
-            files.put(folder + "/" + object.get().file(), insert(text));
+            files.put(folder + "/" + object.get().exportFilePath(), insertBlob(text));
         }
     }
 
-    private ObjectId insert(byte[] text) {
+    private ObjectId insertBlob(byte[] text) {
         try (ObjectInserter inserter = git.getRepository().newObjectInserter()) {
             ObjectId blob = inserter.insert(Constants.OBJ_BLOB, text);
             inserter.flush();
@@ -170,14 +170,14 @@ public final class GitExporter implements RunWriter {
     @Override
     public Run commit(tools.jackson.databind.node.ObjectNode metadata) {
         Repository repository = git.getRepository();
-        ObjectId parent = remote.exists() ? remote.fetch(repository) : null;
+        ObjectId parent = remote.branchExists() ? remote.fetch(repository) : null;
         try (ObjectInserter inserter = repository.newObjectInserter();
                 RevWalk commits = new RevWalk(repository)) {
             RevCommit before = parent == null ? null : commits.parseCommit(parent);
-            ObjectId tree =
-                    tree(repository, before, MissingResources.of(metadata)).writeTree(inserter);
+            ObjectId tree = baseTree(repository, before, MissingResources.read(metadata))
+                    .writeTree(inserter);
             if (before == null || !AnyObjectId.isEqual(before.getTree(), tree)) {
-                ObjectId commit = inserter.insert(commit(tree, parent));
+                ObjectId commit = inserter.insert(buildCommit(tree, parent));
                 inserter.flush();
                 remote.push(repository, commit);
             }
@@ -188,7 +188,7 @@ public final class GitExporter implements RunWriter {
     }
 
     /** Returns the previous tree without the Backup's directory, except for the files of missing resources. */
-    private DirCache tree(Repository repository, @Nullable RevCommit before, List<MissingResource> missing)
+    private DirCache baseTree(Repository repository, @Nullable RevCommit before, List<MissingResource> missing)
             throws IOException {
         DirCache index = DirCache.newInCore();
         DirCacheBuilder builder = index.builder();
@@ -223,7 +223,7 @@ public final class GitExporter implements RunWriter {
         return entry;
     }
 
-    private CommitBuilder commit(ObjectId tree, @Nullable ObjectId parent) {
+    private CommitBuilder buildCommit(ObjectId tree, @Nullable ObjectId parent) {
         PersonIdent author = new PersonIdent(AUTHOR, "davit@localhost", clock.instant(), ZoneOffset.UTC);
         CommitBuilder commit = new CommitBuilder();
         commit.setTreeId(tree);

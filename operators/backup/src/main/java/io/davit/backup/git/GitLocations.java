@@ -25,36 +25,37 @@ public final class GitLocations {
     }
 
     public boolean usesGit(Backup backup) {
-        return of(backup).isPresent();
+        return findGitLocation(backup).isPresent();
     }
 
     /** Starts an export if the Backup's location is a Git repository. */
-    public Optional<RunWriter> begin(Backup backup, RunId id) {
-        return of(backup).map(location -> GitExporter.begin(git(location), credentials(location), id, clock));
+    public Optional<RunWriter> beginExport(Backup backup, RunId id) {
+        return findGitLocation(backup)
+                .map(location -> GitExporter.begin(gitSpec(location), credentials(location), id, clock));
     }
 
     /** Checks that the location is usable. */
     public void check(BackupLocation location) {
-        GitExporter.check(git(location), credentials(location));
+        GitExporter.checkReachable(gitSpec(location), credentials(location));
     }
 
-    private Optional<BackupLocation> of(Backup backup) {
+    private Optional<BackupLocation> findGitLocation(Backup backup) {
         LocalObjectReference reference = backup.getSpec().locationRef();
         return Optional.ofNullable(reference)
                 .map(named -> locations.find(backup.getMetadata().getNamespace(), named))
                 .filter(location -> location.getSpec().git() != null);
     }
 
-    private static BackupLocation.Git git(BackupLocation location) {
+    private static BackupLocation.Git gitSpec(BackupLocation location) {
         return Objects.requireNonNull(location.getSpec().git());
     }
 
     private @Nullable GitCredentials credentials(BackupLocation location) {
-        LocalObjectReference reference = git(location).secretRef();
+        LocalObjectReference reference = gitSpec(location).secretRef();
         if (reference == null) {
             return null;
         }
-        Secret secret = locations.secret(location, reference);
+        Secret secret = locations.getSecret(location, reference);
         boolean hasUsername = secret.getData() != null && secret.getData().containsKey("username");
         return new GitCredentials(
                 hasUsername ? Resources.text(secret, "username") : "git", Resources.text(secret, "password"));

@@ -60,7 +60,7 @@ record GitRemote(String url, String branch, @Nullable UsernamePasswordCredential
     }
 
     /** Returns whether the branch exists, and fails if the repository is unreachable. */
-    boolean exists() {
+    boolean branchExists() {
         return call(() -> configure(Git.lsRemoteRepository().setRemote(url).setHeads(true))
                 .callAsMap()
                 .containsKey(ref()));

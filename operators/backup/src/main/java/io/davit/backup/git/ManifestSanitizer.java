@@ -19,7 +19,7 @@ final class ManifestSanitizer {
     private ManifestSanitizer() {}
 
     /** Returns the manifest; empty for Secrets and for objects that controllers derive from other objects. */
-    static Optional<ObjectNode> of(ObjectPath path, ObjectNode object) {
+    static Optional<ObjectNode> sanitize(ObjectPath path, ObjectNode object) {
         boolean created = object.path("metadata")
                 .path("ownerReferences")
                 .valueStream()

@@ -153,7 +153,7 @@ public final class BackupHooks {
 
     /** Returns false if the hook has to run again. */
     private boolean runInAllPods(Hook hook, String homeNamespace, Consumer<HookRunner.Failure> failures) {
-        List<Pod> pods = runner.pods(hook, homeNamespace);
+        List<Pod> pods = runner.selectPods(hook, homeNamespace);
         if (pods.isEmpty()) {
             failures.accept(new HookRunner.Failure(HookRunner.noPodMessage(hook, homeNamespace), false));
         }

@@ -52,7 +52,7 @@ public final class HookRunner {
      */
     List<String> runInAllPods(Hook hook, String homeNamespace) {
         List<String> warnings = new ArrayList<>();
-        List<Pod> pods = pods(hook, homeNamespace).stream()
+        List<Pod> pods = selectPods(hook, homeNamespace).stream()
                 .filter(pod -> !pod.isMarkedForDeletion())
                 .toList();
         if (pods.isEmpty()) {
@@ -77,7 +77,7 @@ public final class HookRunner {
     }
 
     /** Returns the running pods that the hook selects. They need not be ready: a frozen application often is not. */
-    List<Pod> pods(Hook hook, String homeNamespace) {
+    List<Pod> selectPods(Hook hook, String homeNamespace) {
         return client
                 .pods()
                 .inNamespace(hook.namespaceOr(homeNamespace))
@@ -94,11 +94,11 @@ public final class HookRunner {
 
     /** Runs the command in the hook's container of a pod. */
     Optional<Failure> run(Hook hook, Pod pod) {
-        PodContainer container = ExecPods.container(pod, hook.container());
+        PodContainer container = ExecPods.resolveContainer(pod, hook.container());
         if (!ExecPods.hasContainer(pod, container.container())) {
             return Optional.of(new Failure(hook, container + " has no container " + container.container(), false));
         }
-        return attempt(hook, container);
+        return runInContainer(hook, container);
     }
 
     /**
@@ -107,11 +107,11 @@ public final class HookRunner {
      * @throws BackupException if the container of a required hook is unreachable, which is a transient failure
      */
     public Optional<String> run(Hook hook, PodContainer container) {
-        return attempt(hook, container)
+        return runInContainer(hook, container)
                 .map(failure -> failure.unreachable() ? applyErrorPolicy(hook, failure) : failure.message());
     }
 
-    private Optional<Failure> attempt(Hook hook, PodContainer container) {
+    private Optional<Failure> runInContainer(Hook hook, PodContainer container) {
         AtomicBoolean started = new AtomicBoolean();
         FutureTask<Boolean> command = new FutureTask<>(() -> {
             try (RunningCommand running = RunningCommand.start(client, container, hook.command(), false)) {

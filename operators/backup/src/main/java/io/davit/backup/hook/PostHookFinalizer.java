@@ -48,7 +48,7 @@ final class PostHookFinalizer {
     void add(Consumer<String> progress) {
         long end = System.nanoTime() + TIMEOUT.toNanos();
         while (true) {
-            Backup current = current()
+            Backup current = getLatestBackup()
                     .filter(each -> !each.isMarkedForDeletion())
                     .orElseThrow(() -> new Waiting("Missing", "the Backup was deleted before its hooks started"));
             if (current.hasFinalizer(name)
@@ -70,13 +70,13 @@ final class PostHookFinalizer {
     void remove() {
         Optional<Backup> current;
         do {
-            current = current().filter(each -> each.hasFinalizer(name));
+            current = getLatestBackup().filter(each -> each.hasFinalizer(name));
         } while (current.isPresent()
                 && !trySetFinalizers(
                         current.get(), current.get().getFinalizers().stream().filter(each -> !each.equals(name))));
     }
 
-    private Optional<Backup> current() {
+    private Optional<Backup> getLatestBackup() {
         return api.get(
                         Backup.class,
                         backup.getMetadata().getNamespace(),
@@ -86,20 +86,20 @@ final class PostHookFinalizer {
     }
 
     /** Returns false if the Backup has changed since it was read. */
-    private boolean trySetFinalizers(Backup read, Stream<String> finalizers) {
+    private boolean trySetFinalizers(Backup observed, Stream<String> finalizers) {
         try {
             api.send(
                     "PATCH",
                     "/apis/davit.io/v1/namespaces/%s/backups/%s"
                             .formatted(
-                                    read.getMetadata().getNamespace(),
-                                    read.getMetadata().getName()),
+                                    observed.getMetadata().getNamespace(),
+                                    observed.getMetadata().getName()),
                     "application/merge-patch+json",
                     Map.of(
                             "metadata",
                             Map.of(
                                     "resourceVersion",
-                                    read.getMetadata().getResourceVersion(),
+                                    observed.getMetadata().getResourceVersion(),
                                     "finalizers",
                                     finalizers.toList())));
             return true;

@@ -65,31 +65,31 @@ public final class RunDiff {
         return entries.hasNext() ? entries.next() : null;
     }
 
-    private void emitChanged(Entry old, Entry now) {
-        Optional<ObjectPath> object = ObjectPath.parse(now.path());
+    private void emitChanged(Entry old, Entry current) {
+        Optional<ObjectPath> object = ObjectPath.parse(current.path());
         if (object.isEmpty()) {
-            emit("~ ", now, "");
+            emit("~ ", current, "");
             return;
         }
         boolean secret = object.get().resource().equals("secrets");
         var fields = FieldDiff.between(
                 ObjectJson.withoutServerMetadata(ObjectJson.read(old.path(), before.read(old))),
-                ObjectJson.withoutServerMetadata(ObjectJson.read(now.path(), after.read(now))),
+                ObjectJson.withoutServerMetadata(ObjectJson.read(current.path(), after.read(current))),
                 secret);
         if (!fields.isEmpty()) {
-            emit("~ ", now, ": " + String.join(", ", fields));
+            emit("~ ", current, ": " + String.join(", ", fields));
         }
     }
 
     private void emit(String sign, Entry entry, String detail) {
-        name(entry.path()).ifPresent(name -> lines.accept(sign + name + detail));
+        displayName(entry.path()).ifPresent(name -> lines.accept(sign + name + detail));
     }
 
     /** Returns the display name of an entry; empty for the descriptor of application data. */
-    private static Optional<String> name(String path) {
+    private static Optional<String> displayName(String path) {
         return ObjectPath.parse(path)
                 .map(ObjectPath::toString)
-                .or(() -> DataPath.parseTree(path).map(DataPath::data))
+                .or(() -> DataPath.parseTree(path).map(DataPath::dataPath))
                 .or(() -> DataPath.parse(path).isPresent() ? Optional.empty() : Optional.of(path));
     }
 }

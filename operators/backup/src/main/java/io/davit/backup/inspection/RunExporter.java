@@ -51,8 +51,8 @@ public final class RunExporter {
                 Optional<DataPath> volume = DataPath.parseTree(entry.path());
                 Path file = resolveSafely(
                         directory,
-                        object.map(ObjectPath::file)
-                                .or(() -> volume.map(DataPath::data))
+                        object.map(ObjectPath::exportFilePath)
+                                .or(() -> volume.map(DataPath::dataPath))
                                 .orElse(entry.path()));
                 Files.createDirectories(file.getParent());
                 if (object.isPresent()) {

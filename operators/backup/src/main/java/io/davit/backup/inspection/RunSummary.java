@@ -16,7 +16,7 @@ public final class RunSummary {
     /**
      * Returns the object count per resource, such as {@code deployments.apps}, and the number of volumes and commands.
      */
-    public static Map<String, Long> of(RunReader run) {
+    public static Map<String, Long> summarize(RunReader run) {
         Map<String, Long> counts = new TreeMap<>();
         try (Stream<Entry> entries = run.entries()) {
             entries.forEach(entry -> ObjectPath.parse(entry.path())

@@ -28,14 +28,14 @@ final class ImageRegistryMapping {
     private record Rule(String key, String from, String to) {}
 
     private final List<Rule> rules = new ArrayList<>();
-    private final Set<Rule> matched = ConcurrentHashMap.newKeySet();
+    private final Set<Rule> matchedRules = ConcurrentHashMap.newKeySet();
 
     ImageRegistryMapping(Map<String, String> targets) {
-        targets.forEach((from, to) -> rules.add(new Rule(from, withCanonicalHost(prefix(from)), prefix(to))));
+        targets.forEach((from, to) -> rules.add(new Rule(from, withCanonicalHost(parsePrefix(from)), parsePrefix(to))));
         rules.sort(Comparator.comparing((Rule rule) -> -rule.from().length()).thenComparing(Rule::key));
     }
 
-    private static String prefix(String text) {
+    private static String parsePrefix(String text) {
         if (!PREFIX.matches(text) || !isHost(firstComponent(text))) {
             throw Migration.invalid(
                     "imageRegistryMapping",
@@ -51,23 +51,23 @@ final class ImageRegistryMapping {
 
     void apply(ObjectNode object) {
         for (String list : CONTAINERS) {
-            Templates.find(object, list).forEach(container -> map(container, "image"));
+            Templates.find(object, list).forEach(container -> mapField(container, "image"));
         }
-        Templates.find(object, "volumes").forEach(volume -> map(volume.path("image"), "reference"));
+        Templates.find(object, "volumes").forEach(volume -> mapField(volume.path("image"), "reference"));
     }
 
-    private void map(JsonNode parent, String field) {
+    private void mapField(JsonNode parent, String field) {
         String image = parent.path(field).textValue();
         if (image != null && !image.isBlank() && parent instanceof ObjectNode object) {
-            object.put(field, map(image));
+            object.put(field, mapImage(image));
         }
     }
 
-    String map(String image) {
+    String mapImage(String image) {
         String full = qualify(image);
         for (Rule rule : rules) {
             if (full.startsWith(rule.from()) && endsAtBoundary(full, rule.from())) {
-                matched.add(rule);
+                matchedRules.add(rule);
                 return rule.to() + full.substring(rule.from().length());
             }
         }
@@ -104,7 +104,7 @@ final class ImageRegistryMapping {
 
     List<String> unmatchedRules() {
         return rules.stream()
-                .filter(rule -> !matched.contains(rule))
+                .filter(rule -> !matchedRules.contains(rule))
                 .map(Rule::key)
                 .sorted()
                 .toList();

@@ -71,14 +71,14 @@ public final class Migration {
 
     /** Maps the image of a pod that the restore itself starts. */
     public String mapImage(String image) {
-        return registries.map(image);
+        return registries.mapImage(image);
     }
 
     /** Returns a warning for each mapping and patch that has not matched any object so far. */
     public List<String> unmatchedWarnings() {
         List<String> warnings = new ArrayList<>();
         storageClasses
-                .unmatched()
+                .unmatchedClasses()
                 .forEach(name -> warnings.add("storageClassMapping: %s matches nothing".formatted(name)));
         registries
                 .unmatchedRules()

@@ -144,7 +144,7 @@ final class ObjectPatch {
         }
         return Optional.of(
                 builtIn && type != Type.Merge
-                        ? StrategicMergePatch.apply(object, json, BuiltInSchemas.of(kind))
+                        ? StrategicMergePatch.apply(object, json, BuiltInSchemas.schemaFor(kind))
                         : MergePatch.apply(object, json));
     }
 

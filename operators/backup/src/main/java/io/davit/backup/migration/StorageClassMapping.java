@@ -14,7 +14,7 @@ public final class StorageClassMapping {
     private static final String ANNOTATION = "volume.beta.kubernetes.io/storage-class";
 
     private final Map<String, String> targets;
-    private final Set<String> matched = ConcurrentHashMap.newKeySet();
+    private final Set<String> matchedClasses = ConcurrentHashMap.newKeySet();
 
     StorageClassMapping(Map<String, String> targets) {
         this.targets = targets;
@@ -40,21 +40,21 @@ public final class StorageClassMapping {
     }
 
     private void mapClaim(JsonNode claim) {
-        map(claim.path("spec"), FIELD);
-        map(claim.at("/metadata/annotations"), ANNOTATION);
+        mapField(claim.path("spec"), FIELD);
+        mapField(claim.at("/metadata/annotations"), ANNOTATION);
     }
 
-    private void map(JsonNode parent, String field) {
+    private void mapField(JsonNode parent, String field) {
         String name = parent.path(field).textValue();
         if (name != null && targets.containsKey(name) && parent instanceof ObjectNode object) {
-            matched.add(name);
+            matchedClasses.add(name);
             object.put(field, targets.get(name));
         }
     }
 
-    List<String> unmatched() {
+    List<String> unmatchedClasses() {
         return targets.keySet().stream()
-                .filter(name -> !matched.contains(name))
+                .filter(name -> !matchedClasses.contains(name))
                 .sorted()
                 .toList();
     }

@@ -40,7 +40,7 @@ public final class TransferMeter {
     }
 
     /** Counts transferred bytes, and calls the listener if a report is due. */
-    public synchronized void add(long bytes) {
+    public synchronized void addBytes(long bytes) {
         Instant now = clock.instant();
         if (started == null) {
             started = now;
@@ -48,17 +48,17 @@ public final class TransferMeter {
         transferredBytes += bytes;
         if (!now.isBefore(nextReport)) {
             nextReport = now.plus(INTERVAL);
-            listener.accept(current());
+            listener.accept(currentProgress());
         }
     }
 
     /** Returns a stream that counts the bytes read from it. */
     public InputStream countingStream(InputStream data) {
-        return new TransferPosition(this::add).countingStream(data);
+        return new TransferPosition(this::addBytes).countingStream(data);
     }
 
     /** Returns the progress so far. It has no estimate in the first two seconds, or once the total is exceeded. */
-    public synchronized Transfer current() {
+    public synchronized Transfer currentProgress() {
         if (totalBytes == 0 || transferredBytes > totalBytes) {
             return new Transfer(transferredBytes, null, null, null);
         }

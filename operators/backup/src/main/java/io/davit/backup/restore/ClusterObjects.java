@@ -24,7 +24,7 @@ final class ClusterObjects {
     static final int NOT_FOUND = 404;
     static final int CONFLICT = 409;
 
-    private static final String JSON = "application/json";
+    private static final String JSON_MEDIA_TYPE = "application/json";
     private static final String MERGE_PATCH = "application/merge-patch+json";
     private static final String FIELD_MANAGER_QUERY = "fieldManager=davit-restore";
     private static final int MAX_POLLS = 300;
@@ -74,10 +74,10 @@ final class ClusterObjects {
     }
 
     /** Visits all objects with the same resource and namespace as the given path. */
-    void list(ObjectPath any, Spool spool, ObjectPage.Visitor visitor) {
-        ApiResource resource = servedResources.get(any.resource());
+    void list(ObjectPath samplePath, Spool spool, ObjectPage.Visitor visitor) {
+        ApiResource resource = servedResources.get(samplePath.resource());
         if (resource != null) {
-            String url = servedPath(any).listUrl();
+            String url = servedPath(samplePath).listUrl();
             SpooledList.read(api, resource, query -> url + "?" + query, "", spool)
                     .forEach(visitor);
         }
@@ -111,7 +111,7 @@ final class ClusterObjects {
         }
     }
 
-    Optional<ApiResource> resource(String apiVersion, String kind) {
+    Optional<ApiResource> findResource(String apiVersion, String kind) {
         String group = apiVersion.contains("/") ? apiVersion.substring(0, apiVersion.indexOf('/')) : "";
         return servedResources.values().stream()
                 .filter(resource ->
@@ -121,7 +121,7 @@ final class ClusterObjects {
 
     /** Returns whether the referenced owner is known to exist with the same UID. */
     boolean ownerExists(JsonNode reference, ObjectPath dependent) {
-        Optional<ObjectPath> owner = resource(
+        Optional<ObjectPath> owner = findResource(
                         reference.path("apiVersion").asText(),
                         reference.path("kind").asText())
                 .map(resource -> ObjectPath.of(
@@ -146,7 +146,7 @@ final class ClusterObjects {
         return api.send(
                 "POST",
                 path.listUrl() + "?" + FIELD_MANAGER_QUERY + dryRunQuery,
-                JSON,
+                JSON_MEDIA_TYPE,
                 ControllerRevisions.encode(body),
                 ObjectNode.class);
     }
@@ -156,7 +156,7 @@ final class ClusterObjects {
         ObjectPath path = servedPath(object);
         body.put("apiVersion", path.apiVersion());
         try {
-            api.send("POST", path.listUrl() + "?" + FIELD_MANAGER_QUERY + "&dryRun=All", JSON, body);
+            api.send("POST", path.listUrl() + "?" + FIELD_MANAGER_QUERY + "&dryRun=All", JSON_MEDIA_TYPE, body);
         } catch (KubernetesClientException e) {
             if (e.getCode() != CONFLICT) {
                 throw e;
@@ -179,7 +179,7 @@ final class ClusterObjects {
         return api.send(
                 "PUT",
                 path.url() + "?" + FIELD_MANAGER_QUERY + options,
-                JSON,
+                JSON_MEDIA_TYPE,
                 ControllerRevisions.encode(body),
                 ObjectNode.class);
     }
@@ -196,11 +196,15 @@ final class ClusterObjects {
     }
 
     void delete(ObjectPath object, String uid, String propagationPolicy) {
-        ObjectNode options = ObjectJson.object();
+        ObjectNode options = ObjectJson.newObject();
         options.put("propagationPolicy", propagationPolicy);
         options.putObject("preconditions").put("uid", uid);
         try {
-            api.send("DELETE", servedPath(object).url() + "?" + FIELD_MANAGER_QUERY + dryRunQuery, JSON, options);
+            api.send(
+                    "DELETE",
+                    servedPath(object).url() + "?" + FIELD_MANAGER_QUERY + dryRunQuery,
+                    JSON_MEDIA_TYPE,
+                    options);
         } catch (KubernetesClientException e) {
             if (e.getCode() != NOT_FOUND && e.getCode() != CONFLICT) {
                 throw e;

@@ -12,8 +12,8 @@ final class ClusterOwnedObjects {
     private ClusterOwnedObjects() {}
 
     /** Returns the reason to skip the object, if any. */
-    static Optional<String> skipReason(ObjectPath path, JsonNode copy) {
-        if (path.resource().equals("pods") && isMirrorPod(copy)) {
+    static Optional<String> skipReason(ObjectPath path, JsonNode backedUp) {
+        if (path.resource().equals("pods") && isMirrorPod(backedUp)) {
             return Optional.of("it is a mirror pod, which the kubelet creates from a static manifest");
         }
         return isDefaultServiceCidr(path) || path.toString().equals("services/default/kubernetes")

@@ -51,7 +51,7 @@ public final class ClusterRestorer {
     }
 
     public ClusterRestorer(KubernetesClient client, ClusterClient api, DataMover mover) {
-        this(client, api, mover, RestoreProgress.MAX_LISTED);
+        this(client, api, mover, RestoreProgress.MAX_LISTED_CHANGES);
     }
 
     private ClusterRestorer(KubernetesClient client, ClusterClient api, DataMover mover, int maxListedChanges) {
@@ -102,7 +102,7 @@ public final class ClusterRestorer {
         UnmatchedFilters.requireObjects(restoreFilter, planned, paths);
         hooks.requireRunnable(targetNamespaces(planned, paths, restoreFilter));
         RestoreProgress restoreProgress = new RestoreProgress(name, planned.size(), maxListedChanges, progress);
-        MissingResources.of(run.run())
+        MissingResources.read(run.run())
                 .forEach(missing ->
                         restoreProgress.warn("the backup is partial, without %s: %s; an earlier run may have them"
                                 .formatted(missing.resource(), missing.cause())));
@@ -111,7 +111,7 @@ public final class ClusterRestorer {
         if (!dryRun) {
             rejectConflicts(planned, restoreProgress);
         }
-        new WriteAccessCheck(client).require(planned);
+        new WriteAccessCheck(client).requirePermissions(planned);
 
         OwnerReferenceMapper owners = new OwnerReferenceMapper(
                 planned.stream().map(PlannedAction::uid).collect(Collectors.toSet()), cluster::ownerExists);
@@ -121,7 +121,7 @@ public final class ClusterRestorer {
         RestoreTransfer transfer = dryRun
                 ? RestoreTransfer.none(CLOCK)
                 : RestoreTransfer.of(planned, paths, data, run.run(), CLOCK, restoreProgress::recordTransfer);
-        ExecPods pods = pods(restore, uid);
+        ExecPods pods = execPods(restore, uid);
         DataMoverPlacement placement = new DataMoverPlacement(
                 api,
                 pods,
@@ -158,15 +158,15 @@ public final class ClusterRestorer {
         restoreExecutor.restoreAll(() -> applications.restoreVolumes(paths, restore));
         applications.awaitForeignSnapshots(paths);
         applications.restoreCommands(paths, restore);
-        transfer.end();
-        return hooks.run(restoreProgress.finish(dryRun), applications::failure);
+        transfer.reportFinalCount();
+        return hooks.run(restoreProgress.finish(dryRun), applications::findFailedData);
     }
 
     /** Returns the namespaces that objects or data are restored into. */
     private static Set<String> targetNamespaces(
             List<PlannedAction> planned, List<DataPath> data, RestoreFilter restoreFilter) {
         return Stream.concat(
-                        planned.stream().map(each -> RestoreFilter.namespaceOf(each.from())),
+                        planned.stream().map(each -> RestoreFilter.namespaceOf(each.sourcePath())),
                         data.stream().map(DataPath::namespace))
                 .filter(namespace -> !namespace.isEmpty())
                 .map(restoreFilter::targetNamespace)
@@ -174,7 +174,7 @@ public final class ClusterRestorer {
     }
 
     /** A Restore from the command line does not exist in the cluster and has no UID. */
-    private ExecPods pods(Restore restore, String uid) {
+    private ExecPods execPods(Restore restore, String uid) {
         var metadata = restore.getMetadata();
         ExecPods.Requester requester = metadata.getUid() == null
                 ? null
@@ -193,7 +193,7 @@ public final class ClusterRestorer {
     private static List<DataPath> selectData(
             Set<String> data, List<PlannedAction> planned, RestoreFilter restoreFilter) {
         Set<String> objects =
-                planned.stream().map(each -> each.from().toString()).collect(Collectors.toSet());
+                planned.stream().map(each -> each.sourcePath().toString()).collect(Collectors.toSet());
         return data.stream()
                 .sorted()
                 .map(DataPath::parse)
@@ -207,14 +207,16 @@ public final class ClusterRestorer {
             List<PlannedAction> planned, ClusterObjects cluster, RestoreProgress restoreProgress) {
         boolean waited = false;
         for (PlannedAction each : planned) {
-            if (each.to().resource().equals("namespaces")
-                    && each.live() != null
-                    && cluster.get(each.to())
+            if (each.targetPath().resource().equals("namespaces")
+                    && each.liveObject() != null
+                    && cluster.get(each.targetPath())
                             .filter(existing -> existing.path("metadata").has("deletionTimestamp"))
                             .isPresent()) {
-                restoreProgress.beginStep("waiting until namespace " + each.to().name() + " is deleted");
+                restoreProgress.beginStep(
+                        "waiting until namespace " + each.targetPath().name() + " is deleted");
                 cluster.awaitDeleted(
-                        each.to(), Objects.requireNonNull(each.live()).uid());
+                        each.targetPath(),
+                        Objects.requireNonNull(each.liveObject()).uid());
                 waited = true;
             }
         }
@@ -225,13 +227,14 @@ public final class ClusterRestorer {
         List<PlannedAction> conflicts =
                 planned.stream().filter(each -> each.action() == Action.REFUSE).toList();
         if (!conflicts.isEmpty()) {
-            conflicts.forEach(each -> restoreProgress.add(each.to().toString(), Outcome.Failed, each.detail()));
+            conflicts.forEach(
+                    each -> restoreProgress.recordOutcome(each.targetPath().toString(), Outcome.Failed, each.detail()));
             restoreProgress.beginStep("nothing was changed");
             PlannedAction first = conflicts.getFirst();
             throw new BackupException(
                     "Conflict",
                     "%d objects already exist and differ, such as %s in %s. Nothing was changed: choose another conflictPolicy"
-                            .formatted(conflicts.size(), first.to(), first.detail()));
+                            .formatted(conflicts.size(), first.targetPath(), first.detail()));
         }
     }
 }

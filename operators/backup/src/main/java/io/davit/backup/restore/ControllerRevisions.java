@@ -11,7 +11,7 @@ import io.davit.backup.content.ObjectJson;
  */
 final class ControllerRevisions {
 
-    private static final String ESCAPED = "<>&\u2028\u2029";
+    private static final String ESCAPED_CHARACTERS = "<>&\u2028\u2029";
 
     private ControllerRevisions() {}
 
@@ -24,9 +24,9 @@ final class ControllerRevisions {
         }
         // These characters occur only within strings.
         String data = object.get("data").toString();
-        for (char each : ESCAPED.toCharArray()) {
+        for (char each : ESCAPED_CHARACTERS.toCharArray()) {
             data = data.replace(String.valueOf(each), "\\u%04x".formatted((int) each));
         }
-        return ObjectJson.object().<ObjectNode>setAll(object).putRawValue("data", new RawValue(data));
+        return ObjectJson.newObject().<ObjectNode>setAll(object).putRawValue("data", new RawValue(data));
     }
 }

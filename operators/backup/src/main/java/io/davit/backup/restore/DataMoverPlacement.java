@@ -57,15 +57,16 @@ final class DataMoverPlacement {
     }
 
     void applyConstraints(PodSpec mover, DataPath volume, PersistentVolumeClaim claim) {
-        JsonNode workload = consumers.of(volume.namespace(), volume.name()).orElse(null);
+        JsonNode workload =
+                consumers.findConsumer(volume.namespace(), volume.name()).orElse(null);
         if (workload == null) {
             return;
         }
-        PodSpec spec = template(workload).getSpec();
+        PodSpec spec = podTemplate(workload).getSpec();
         PodPlacement.copyTolerations(mover, spec);
 
         PodPlacement.addNodeSelector(mover, spec.getNodeSelector());
-        Affinity affinity = PodPlacement.affinity(spec);
+        Affinity affinity = PodPlacement.ensureAffinity(spec);
         PodPlacement.addNodeAffinity(mover, affinity.getNodeAffinity());
         if (VolumeBinding.isBound(claim)) {
             return;
@@ -80,7 +81,7 @@ final class DataMoverPlacement {
                 if (affinity.getPodAntiAffinity() != null
                         || affinity.getPodAffinity() != null
                         || !spec.getTopologySpreadConstraints().isEmpty()) {
-                    peer(volume.namespace(), other).ifPresent(peers::add);
+                    findPeer(volume.namespace(), other).ifPresent(peers::add);
                 }
             } else if (!name.equals(volume.name()) && isSchedulable(other)) {
                 // The scheduler considers every volume of a pod, also one that no container mounts.
@@ -94,7 +95,7 @@ final class DataMoverPlacement {
         Optional.ofNullable(affinity.getPodAntiAffinity()).ifPresent(terms -> addAntiAffinity(mover, terms, peers));
         Optional.ofNullable(affinity.getPodAffinity()).ifPresent(terms -> addAffinity(mover, terms, peers));
         spec.getTopologySpreadConstraints()
-                .forEach(each -> spread(
+                .forEach(each -> addSpreadPreference(
                         mover,
                         each.getTopologyKey(),
                         peersByDomain(peers, each.getLabelSelector(), each.getTopologyKey())));
@@ -128,11 +129,11 @@ final class DataMoverPlacement {
         }
         terms.getPreferredDuringSchedulingIgnoredDuringExecution().stream()
                 .map(WeightedPodAffinityTerm::getPodAffinityTerm)
-                .forEach(term -> spread(
+                .forEach(term -> addSpreadPreference(
                         mover,
                         term.getTopologyKey(),
                         peersByDomain(peers, term.getLabelSelector(), term.getTopologyKey())));
-        PodPlacement.affinity(mover).setPodAntiAffinity(terms);
+        PodPlacement.ensureAffinity(mover).setPodAntiAffinity(terms);
     }
 
     /** Only prefers the pods that the workload requires, because they may not have been restored yet. */
@@ -147,11 +148,11 @@ final class DataMoverPlacement {
                 PodPlacement.addRequiredTerms(mover, List.of(PodPlacement.term(term.getTopologyKey(), "In", used)));
             }
         }
-        PodPlacement.affinity(mover).setPodAffinity(preferred.build());
+        PodPlacement.ensureAffinity(mover).setPodAffinity(preferred.build());
     }
 
     /** Prefers the domains without a peer, and then those with the fewest. */
-    private static void spread(PodSpec mover, String key, Map<String, Long> peers) {
+    private static void addSpreadPreference(PodSpec mover, String key, Map<String, Long> peers) {
         for (long count : new TreeSet<>(peers.values())) {
             PodPlacement.addPreferredTerm(
                     mover,
@@ -173,7 +174,7 @@ final class DataMoverPlacement {
                 .collect(Collectors.groupingBy(Function.identity(), Collectors.counting()));
     }
 
-    private Optional<Peer> peer(String backedUpNamespace, PersistentVolumeClaim claim) {
+    private Optional<Peer> findPeer(String backedUpNamespace, PersistentVolumeClaim claim) {
         String name = claim.getMetadata().getName();
         // A pod that is running may have moved since, and the scheduler knows where it is.
         return Optional.ofNullable(
@@ -181,9 +182,9 @@ final class DataMoverPlacement {
                 .filter(_ -> pods.findPodUsing(claim.getMetadata().getNamespace(), name)
                         .isEmpty())
                 .flatMap(node -> consumers
-                        .of(backedUpNamespace, name)
+                        .findConsumer(backedUpNamespace, name)
                         .map(workload -> new Peer(
-                                template(workload).getMetadata().getLabels(),
+                                podTemplate(workload).getMetadata().getLabels(),
                                 PvcReferences.mountedWith(workload, name),
                                 labelsOf(node))));
     }
@@ -202,7 +203,7 @@ final class DataMoverPlacement {
                 : Map.of("kubernetes.io/hostname", node);
     }
 
-    private PodTemplateSpec template(JsonNode workload) {
+    private PodTemplateSpec podTemplate(JsonNode workload) {
         ObjectNode pod = Stream.of("/spec/jobTemplate/spec/template", "/spec/template")
                 .map(workload::at)
                 .filter(JsonNode::isObject)

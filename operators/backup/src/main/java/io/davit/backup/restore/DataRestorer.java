@@ -78,7 +78,7 @@ final class DataRestorer {
     private final boolean dryRun;
 
     /** Volumes whose restore failed and left them empty or incomplete. */
-    private final List<DataPath> incomplete = new ArrayList<>();
+    private final List<DataPath> incompletePaths = new ArrayList<>();
 
     /** The first failure in each target namespace. */
     private final Map<String, DataPath> failures = new HashMap<>();
@@ -119,21 +119,21 @@ final class DataRestorer {
      * @param content reads the object from the run
      */
     Optional<String> blockingReason(PlannedAction object, Supplier<JsonNode> content, List<DataPath> data) {
-        String namespace = object.to().namespace();
+        String namespace = object.targetPath().namespace();
         if (namespace == null
                 || !Set.of(Action.CREATE, Action.UPDATE, Action.RECREATE).contains(object.action())) {
             return Optional.empty();
         }
-        if (object.from().resource().equals("persistentvolumeclaims")) {
+        if (object.sourcePath().resource().equals("persistentvolumeclaims")) {
             DataPath path = new DataPath(
                     DataPath.VOLUMES,
-                    String.valueOf(object.from().namespace()),
-                    object.from().name());
+                    String.valueOf(object.sourcePath().namespace()),
+                    object.sourcePath().name());
             return object.action() == Action.CREATE && data.contains(path) && !isSnapshot(path)
                     ? inUseReason(namespace, path.name(), dryRun ? Duration.ZERO : TIMEOUT)
                     : Optional.empty();
         }
-        List<DataPath> nearby = incomplete.stream()
+        List<DataPath> nearby = incompletePaths.stream()
                 .filter(path -> restoreFilter.targetNamespace(path.namespace()).equals(namespace))
                 .toList();
         if (nearby.isEmpty()) {
@@ -162,10 +162,10 @@ final class DataRestorer {
                 .toList()) {
             if (path.kind().equals(DataPath.VOLUMES)) {
                 if (done.contains(path.toString())) {
-                    restoreProgress.add(path.toString(), Outcome.Restored, "");
+                    restoreProgress.recordOutcome(path.toString(), Outcome.Restored, "");
                 } else {
                     restoreProgress.beginStep("restoring " + path);
-                    incomplete.add(path);
+                    incompletePaths.add(path);
                     attempt(path, () -> restoreVolume(path));
                 }
                 transfer.finish(path);
@@ -178,9 +178,9 @@ final class DataRestorer {
         for (DataPath path : data) {
             String namespace = restoreFilter.targetNamespace(path.namespace());
             if (!dryRun
-                    && !incomplete.contains(path)
+                    && !incompletePaths.contains(path)
                     && isSnapshot(path)
-                    && !snapshots.isRegistered(snapshot(path), path.namespace())) {
+                    && !snapshots.isRegistered(snapshotDescriptor(path), path.namespace())) {
                 restoreProgress.beginStep(
                         "waiting until PVC %s/%s is provisioned from its snapshot".formatted(namespace, path.name()));
                 attempt(path, () -> snapshots.awaitBound(namespace, path.name()));
@@ -206,7 +206,7 @@ final class DataRestorer {
         for (DataPath path : data) {
             if (path.kind().equals(DataPath.COMMANDS)) {
                 if (done.contains(path.toString())) {
-                    restoreProgress.add(path.toString(), Outcome.Restored, "");
+                    restoreProgress.recordOutcome(path.toString(), Outcome.Restored, "");
                 } else {
                     restoreProgress.beginStep("restoring " + path);
                     attempt(path, () -> restoreCommand(path, startTime));
@@ -217,13 +217,13 @@ final class DataRestorer {
     }
 
     /** Returns data that could not be restored into a target namespace. */
-    Optional<DataPath> failure(String namespace) {
+    Optional<DataPath> findFailedData(String namespace) {
         return Optional.ofNullable(failures.get(namespace));
     }
 
     private void fail(DataPath path, String cause) {
         failures.putIfAbsent(restoreFilter.targetNamespace(path.namespace()), path);
-        restoreProgress.add(path.toString(), Outcome.Failed, cause);
+        restoreProgress.recordOutcome(path.toString(), Outcome.Failed, cause);
     }
 
     private interface Work {
@@ -258,8 +258,8 @@ final class DataRestorer {
                 .get();
         if (claim == null) {
             if (dryRun) {
-                incomplete.remove(path);
-                restoreProgress.add(path.toString(), Outcome.Restored, "");
+                incompletePaths.remove(path);
+                restoreProgress.recordOutcome(path.toString(), Outcome.Restored, "");
             } else {
                 fail(path, "its PVC does not exist: create it, or include it in the restore");
             }
@@ -267,15 +267,15 @@ final class DataRestorer {
         }
         boolean awaits = isAwaitingFiles(claim);
         if (!awaits) {
-            incomplete.remove(path);
+            incompletePaths.remove(path);
             if (uid.equals(claim.getMetadata().getAnnotations().get(ServerPopulatedFields.RESTORED_BY_ANNOTATION))) {
-                restoreProgress.add(path.toString(), Outcome.Restored, "");
+                restoreProgress.recordOutcome(path.toString(), Outcome.Restored, "");
                 return;
             }
         }
         boolean replace = restoreFilter.dataConflictPolicy(path.kind()) == ConflictPolicy.Recreate;
         if (!awaits && !replace) {
-            restoreProgress.add(
+            restoreProgress.recordOutcome(
                     path.toString(),
                     Outcome.Skipped,
                     "the PVC already exists, so its files are unchanged: delete it first, or set conflictPolicies: "
@@ -289,9 +289,9 @@ final class DataRestorer {
         } else if (!dryRun) {
             restoreSnapshot(path, claim, awaits);
         }
-        incomplete.remove(path);
+        incompletePaths.remove(path);
         warnings.forEach(warning -> restoreProgress.warn(path + ": " + warning));
-        restoreProgress.add(path.toString(), Outcome.Restored, String.join("; ", warnings));
+        restoreProgress.recordOutcome(path.toString(), Outcome.Restored, String.join("; ", warnings));
     }
 
     private void requireUnused(PersistentVolumeClaim claim, Duration timeout) {
@@ -313,7 +313,7 @@ final class DataRestorer {
 
     private void restoreSnapshot(DataPath path, PersistentVolumeClaim claim, boolean empty) throws IOException {
         String namespace = claim.getMetadata().getNamespace();
-        JsonNode snapshot = snapshot(path);
+        JsonNode snapshot = snapshotDescriptor(path);
         if (!empty || claim.getSpec().getDataSource() == null) {
             throw new IOException("a volume snapshot can be restored only into a new PVC: delete the PVC first");
         }
@@ -330,7 +330,7 @@ final class DataRestorer {
     private List<String> writeFiles(DataPath path, PersistentVolumeClaim claim, boolean replace) throws IOException {
         String namespace = claim.getMetadata().getNamespace();
         JsonNode descriptor = readDescriptor(path, JsonNode.class);
-        String requested = descriptor.path("image").asText(DataMover.BUSYBOX);
+        String requested = descriptor.path("image").asText(DataMover.BUSYBOX_IMAGE);
         VolumeArchive archive = descriptor.has(VolumeArchive.FIELD)
                 ? api.fromTree(descriptor.path(VolumeArchive.FIELD), VolumeArchive.class)
                 : new VolumeArchive(Tar.OTHER, requested, null, List.of());
@@ -338,7 +338,7 @@ final class DataRestorer {
         if (!image.equals(pods.mover().image())) {
             image = migration.mapImage(image);
         }
-        FileSource source = source(path);
+        FileSource source = fileSource(path);
         if (replace) {
             source.requireIntact();
         }
@@ -360,8 +360,8 @@ final class DataRestorer {
             requireUnused(claim, TIMEOUT);
             if (replace) {
                 markAwaitingFiles(namespace, path.name());
-                if (!incomplete.contains(path)) {
-                    incomplete.add(path);
+                if (!incompletePaths.contains(path)) {
+                    incompletePaths.add(path);
                 }
                 files.deleteAll();
             }
@@ -373,23 +373,23 @@ final class DataRestorer {
         return warnings;
     }
 
-    private FileSource source(DataPath path) throws IOException {
+    private FileSource fileSource(DataPath path) throws IOException {
         Optional<StoredVolume> stored = path.findStoredVolume(run.run());
         if (stored.isPresent()) {
             return sources.computeIfAbsent(
                     path,
                     _ -> new FileSource.Snapshot(
-                            run, stored.get(), new ResticTransfer(pods.mover()), transfer.position()));
+                            run, stored.get(), new ResticTransfer(pods.mover()), transfer.newPosition()));
         }
-        Entry data = entry(path.data());
-        return new FileSource.Archive(run, data, TruncatedArchives.isTruncated(run, data), transfer.position());
+        Entry data = entry(path.dataPath());
+        return new FileSource.Archive(run, data, TruncatedArchives.isTruncated(run, data), transfer.newPosition());
     }
 
     private void markAwaitingFiles(String namespace, String claim) {
         annotate(
                 namespace,
                 claim,
-                ObjectJson.object()
+                ObjectJson.newObject()
                         .put(
                                 ServerPopulatedFields.AWAITS_FILES_ANNOTATION,
                                 run.run().id().name()));
@@ -399,14 +399,14 @@ final class DataRestorer {
         annotate(
                 namespace,
                 claim,
-                ObjectJson.object()
+                ObjectJson.newObject()
                         .putNull(ServerPopulatedFields.AWAITS_FILES_ANNOTATION)
                         .put(ServerPopulatedFields.RESTORED_BY_ANNOTATION, uid)
                         .put(ServerPopulatedFields.RESTORED_ON_ANNOTATION, node));
     }
 
     private void annotate(String namespace, String claim, ObjectNode annotations) {
-        ObjectNode patch = ObjectJson.object();
+        ObjectNode patch = ObjectJson.newObject();
         patch.withObject("/metadata").set("annotations", annotations);
         api.send(
                 "PATCH",
@@ -417,14 +417,14 @@ final class DataRestorer {
 
     /** Returns the size of the volume's snapshot; empty if its files were backed up. */
     Optional<Quantity> snapshotSize(DataPath path) {
-        return isSnapshot(path) ? Optional.of(snapshots.restoreSize(snapshot(path))) : Optional.empty();
+        return isSnapshot(path) ? Optional.of(snapshots.restoreSize(snapshotDescriptor(path))) : Optional.empty();
     }
 
     private boolean isSnapshot(DataPath path) {
-        return !snapshot(path).isMissingNode();
+        return !snapshotDescriptor(path).isMissingNode();
     }
 
-    private JsonNode snapshot(DataPath path) {
+    private JsonNode snapshotDescriptor(DataPath path) {
         return readDescriptor(path, JsonNode.class).path("snapshot");
     }
 
@@ -433,7 +433,7 @@ final class DataRestorer {
         String namespace = restoreFilter.targetNamespace(path.namespace());
         List<String> command = descriptor.restore();
         if (command == null || command.isEmpty()) {
-            restoreProgress.add(path.toString(), Outcome.Skipped, "its Backup has no restore command");
+            restoreProgress.recordOutcome(path.toString(), Outcome.Skipped, "its Backup has no restore command");
             return;
         }
         ConflictPolicy policy = restoreFilter.dataConflictPolicy(path.kind());
@@ -441,7 +441,7 @@ final class DataRestorer {
         if (descriptor.podSelector() == null && !overwrite) {
             skip(path, "live data would be overwritten");
         } else if (dryRun) {
-            restoreProgress.add(
+            restoreProgress.recordOutcome(
                     path.toString(), Outcome.Restored, overwrite ? "" : "only if its pod is created after the Restore");
         } else if (descriptor.podSelector() != null) {
             Pod pod = pods.awaitReadyPod(namespace, descriptor.podSelector(), TIMEOUT);
@@ -450,8 +450,8 @@ final class DataRestorer {
                 skip(path, "its pod existed before the restore");
                 return;
             }
-            streamToCommand(ExecPods.container(pod, descriptor.container()), command, path);
-            restoreProgress.add(path.toString(), Outcome.Restored, "");
+            streamToCommand(ExecPods.resolveContainer(pod, descriptor.container()), command, path);
+            restoreProgress.recordOutcome(path.toString(), Outcome.Restored, "");
         } else {
             Pod desired = HelperPodSpecs.withImage(
                     namespace,
@@ -460,19 +460,19 @@ final class DataRestorer {
             try (HelperPod pod = pods.start(desired, PodUser.NOBODY, TIMEOUT)) {
                 streamToCommand(pod.container(), command, path);
             }
-            restoreProgress.add(path.toString(), Outcome.Restored, "");
+            restoreProgress.recordOutcome(path.toString(), Outcome.Restored, "");
         }
     }
 
     private void skip(DataPath path, String reason) {
-        restoreProgress.add(
+        restoreProgress.recordOutcome(
                 path.toString(),
                 Outcome.Skipped,
                 reason + ": to restore it anyway, set conflictPolicies: {commands: Update}");
     }
 
     private <T> T readDescriptor(DataPath path, Class<T> type) {
-        Entry entry = entry(path.descriptor());
+        Entry entry = entry(path.descriptorPath());
         return api.fromTree(ObjectJson.read(entry.path(), run.read(entry)), type);
     }
 
@@ -490,7 +490,7 @@ final class DataRestorer {
             restoreProgress.warn("%s: %s has no sh, so the input may be truncated; use an image with a shell"
                     .formatted(path, container));
         }
-        try (InputStream data = transfer.countingStream(run.open(entry(path.data())));
+        try (InputStream data = transfer.countingStream(run.open(entry(path.dataPath())));
                 RunningCommand running = hasShell
                         ? AcknowledgedCommand.startWithInput(client, container, command)
                         : RunningCommand.start(client, container, command, true)) {

@@ -71,7 +71,7 @@ sealed interface FileSource {
         @Override
         public List<String> writeTo(VolumeFiles files, Tar tar) throws IOException {
             try (VolumeReader volume = run.open(stored)) {
-                Optional<Restic.Result> result = files.transfer(
+                Optional<Restic.Result> result = files.tryResticTransfer(
                         transfer,
                         () -> Optional.of(volume.view()),
                         (restic, session) -> restic.restore(session, volume, position));

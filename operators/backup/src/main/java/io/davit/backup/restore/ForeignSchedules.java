@@ -52,7 +52,7 @@ final class ForeignSchedules implements RunReader {
             return run.run()
                     .cluster()
                     .map(id -> api.get(Namespace.class, null, "kube-system")
-                            .filter(system -> system.getMetadata().getUid().equals(ClusterIdentity.uid(id)))
+                            .filter(system -> system.getMetadata().getUid().equals(ClusterIdentity.kubeSystemUid(id)))
                             .isPresent())
                     .orElseGet(() -> entries.anyMatch(entry -> isSameLiveNamespace(run, entry, api)));
         } catch (KubernetesClientException e) {

@@ -57,11 +57,11 @@ record HelmManifest(
         }
         Map<ScalarNode, String> edits =
                 new TreeMap<>(Comparator.comparingInt(HelmManifest::start).reversed());
-        edit(metadata, NAMESPACE, mapping::target, edits);
+        edit(metadata, NAMESPACE, mapping::targetNamespace, edits);
         if (text(object, "kind").equals("RoleBinding")
                 && field(object, "subjects").orElse(null) instanceof SequenceNode subjects) {
             for (Node subject : subjects.getValue()) {
-                edit(subject, NAMESPACE, mapping::target, edits);
+                edit(subject, NAMESPACE, mapping::targetNamespace, edits);
                 edit(subject, "name", mapping::mapSubject, edits);
             }
         }

@@ -39,16 +39,19 @@ final class HelmRelease {
      *
      * @throws BackupException if the record cannot be decoded
      */
-    static synchronized void move(String resource, ObjectNode object, NamespaceMapping mapping, HelmManifest manifest) {
+    static synchronized void mapNamespace(
+            String resource, ObjectNode object, NamespaceMapping mapping, HelmManifest manifest) {
         ObjectNode data = object.withObject("/data");
         boolean secret = resource.equals("secrets");
         try {
             byte[] stored = Base64.getDecoder().decode(data.path(RELEASE).asText());
             ObjectNode release = decompress(secret ? Base64.getDecoder().decode(stored) : stored);
-            release.put("namespace", mapping.target(release.path("namespace").asText()));
+            release.put(
+                    "namespace",
+                    mapping.targetNamespace(release.path("namespace").asText()));
             release.put(MANIFEST, manifest.mapManifest(release.path(MANIFEST).asText()));
             if (release.path("hooks") instanceof ArrayNode hooks) {
-                moveHooks(hooks, manifest);
+                mapHookNamespaces(hooks, manifest);
             }
             byte[] moved = compress(release);
             data.put(
@@ -61,7 +64,7 @@ final class HelmRelease {
         }
     }
 
-    private static void moveHooks(ArrayNode hooks, HelmManifest manifest) {
+    private static void mapHookNamespaces(ArrayNode hooks, HelmManifest manifest) {
         for (Iterator<JsonNode> each = hooks.iterator(); each.hasNext(); ) {
             if (each.next() instanceof ObjectNode hook) {
                 String mapped = manifest.mapManifest(hook.path(MANIFEST).asText());

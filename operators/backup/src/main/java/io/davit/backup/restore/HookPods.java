@@ -52,9 +52,9 @@ final class HookPods {
     }
 
     /** @param finished the names of the pods that the hook has run in */
-    Step next(Set<String> finished) {
+    Step nextStep(Set<String> finished) {
         try {
-            return next(list(), finished);
+            return nextStep(list(), finished);
         } catch (KubernetesClientException e) {
             FailureCause cause = FailureCause.of(e);
             return cause.passes() ? new Step.Wait(cause.message()) : new Step.Fail(cause.message());
@@ -71,14 +71,14 @@ final class HookPods {
                 .toList();
     }
 
-    private Step next(List<Pod> pods, Set<String> finished) {
+    private Step nextStep(List<Pod> pods, Set<String> finished) {
         List<Pod> remaining =
                 pods.stream().filter(pod -> !finished.contains(name(pod))).toList();
         if (finished.size() + remaining.size() > MAX_PODS) {
             return new Step.Fail("it selects more than %d pods".formatted(MAX_PODS));
         }
         for (Pod pod : remaining) {
-            PodContainer container = ExecPods.container(pod, hook.container());
+            PodContainer container = ExecPods.resolveContainer(pod, hook.container());
             if (!ExecPods.hasContainer(pod, container.container())) {
                 return new Step.Fail(
                         "pod %s/%s has no container %s".formatted(namespace, name(pod), container.container()));

@@ -46,12 +46,12 @@ record NamespaceMapping(Map<String, String> targets) {
             "objectset.rio.cattle.io/hash",
             "objectset.rio.cattle.io/id");
 
-    String target(String namespace) {
+    String targetNamespace(String namespace) {
         return targets.getOrDefault(namespace, namespace);
     }
 
     boolean isMapped(String namespace) {
-        return !target(namespace).equals(namespace);
+        return !targetNamespace(namespace).equals(namespace);
     }
 
     /** Maps the user name of a service account, or the group of all service accounts in a namespace. */
@@ -60,7 +60,7 @@ record NamespaceMapping(Map<String, String> targets) {
             if (name.startsWith(prefix)) {
                 int colon = name.indexOf(':', prefix.length());
                 int end = colon < 0 ? name.length() : colon;
-                return prefix + target(name.substring(prefix.length(), end)) + name.substring(end);
+                return prefix + targetNamespace(name.substring(prefix.length(), end)) + name.substring(end);
             }
         }
         return name;
@@ -84,16 +84,16 @@ record NamespaceMapping(Map<String, String> targets) {
 
     private void applyToFields(String resource, ObjectNode object) {
         JsonNode metadata = object.path("metadata");
-        map(metadata, resource.equals("namespaces") ? "name" : NAMESPACE);
+        mapField(metadata, resource.equals("namespaces") ? "name" : NAMESPACE);
         for (String key : NAMESPACE_VALUED_KEYS) {
-            map(metadata.path("labels"), key);
-            map(metadata.path("annotations"), key);
+            mapField(metadata.path("labels"), key);
+            mapField(metadata.path("annotations"), key);
         }
         removeTrackingKeys(metadata, "labels");
         removeTrackingKeys(metadata, "annotations");
         if (resource.equals("rolebindings.rbac.authorization.k8s.io")) {
             for (JsonNode each : object.path("subjects")) {
-                map(each, NAMESPACE);
+                mapField(each, NAMESPACE);
                 if (each instanceof ObjectNode subject) {
                     subject.put("name", mapSubject(subject.path("name").asText()));
                 }
@@ -102,7 +102,7 @@ record NamespaceMapping(Map<String, String> targets) {
         if (resource.equals("networkpolicies.networking.k8s.io")) {
             object.path("spec").findValues("namespaceSelector").forEach(this::mapSelector);
         }
-        map(object.path("spec").path("claimRef"), NAMESPACE);
+        mapField(object.path("spec").path("claimRef"), NAMESPACE);
     }
 
     private void removeTrackingKeys(JsonNode metadata, String field) {
@@ -111,7 +111,7 @@ record NamespaceMapping(Map<String, String> targets) {
             for (String prefix : FLUX_LABEL_PREFIXES) {
                 // A Flux object that is copied too manages the copy.
                 if (isMapped(values.path(prefix + NAMESPACE).asText())) {
-                    map(values, prefix + NAMESPACE);
+                    mapField(values, prefix + NAMESPACE);
                 } else {
                     values.remove(List.of(prefix + NAMESPACE, prefix + "name"));
                 }
@@ -123,20 +123,20 @@ record NamespaceMapping(Map<String, String> targets) {
     }
 
     private void mapSelector(JsonNode selector) {
-        map(selector.path("matchLabels"), NAME_LABEL);
+        mapField(selector.path("matchLabels"), NAME_LABEL);
         for (JsonNode requirement : selector.path("matchExpressions")) {
             if (requirement.path("key").asText().equals(NAME_LABEL)
                     && requirement.path("values") instanceof ArrayNode values) {
                 for (int i = 0; i < values.size(); i++) {
-                    values.set(i, target(values.get(i).asText()));
+                    values.set(i, targetNamespace(values.get(i).asText()));
                 }
             }
         }
     }
 
-    private void map(JsonNode parent, String field) {
+    private void mapField(JsonNode parent, String field) {
         if (parent instanceof ObjectNode object && object.path(field).isTextual()) {
-            object.put(field, target(object.path(field).asText()));
+            object.put(field, targetNamespace(object.path(field).asText()));
         }
     }
 

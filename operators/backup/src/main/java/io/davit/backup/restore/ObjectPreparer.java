@@ -52,7 +52,7 @@ final class ObjectPreparer {
     }
 
     /** Describes a migration's effect on what is restored. */
-    Changes changes(ObjectPath from, ObjectNode original, Migration.Result result) {
+    Changes describeChanges(ObjectPath from, ObjectNode original, Migration.Result result) {
         if (result.object().equals(original)) {
             return Changes.NONE;
         }
@@ -94,13 +94,13 @@ final class ObjectPreparer {
         try {
             ObjectNode body = prepare(planned, _ -> {});
             body.withObject("/metadata").set("resourceVersion", existing.at("/metadata/resourceVersion"));
-            if (planned.from().resource().equals("services")) {
+            if (planned.sourcePath().resource().equals("services")) {
                 ServerPopulatedFields.removeAddresses(body.withObject("/spec"));
             }
-            ObjectNode one = cluster.dryRunReplace(planned.to(), body);
+            ObjectNode one = cluster.dryRunReplace(planned.targetPath(), body);
             ObjectNode other = existing.deepCopy();
-            sanitize(planned.from().resource(), one);
-            sanitize(planned.from().resource(), other);
+            sanitize(planned.sourcePath().resource(), one);
+            sanitize(planned.sourcePath().resource(), other);
             return one.equals(other);
         } catch (KubernetesClientException | BackupException e) {
             return false;
@@ -115,14 +115,14 @@ final class ObjectPreparer {
      */
     ObjectNode prepare(PlannedAction planned, Consumer<String> warnings) {
         ObjectNode object = read(planned.entry());
-        String resource = planned.from().resource();
+        String resource = planned.sourcePath().resource();
         // A Released PV keeps the UID in its claimRef: without it, the next PVC of that name would get its data.
         boolean released = resource.equals(VolumeBinding.PVS) && VolumeBinding.isReleased(object);
         sanitize(resource, object);
         if (released || resource.equals("services")) {
             object.set("spec", read(planned.entry()).withObject("/spec"));
         }
-        List<String> shared = mapNamespaces(planned.from(), object);
+        List<String> shared = mapNamespaces(planned.sourcePath(), object);
         if (!shared.isEmpty()) {
             warnings.accept("the copy of the Helm release omits what belongs to the original: " + abbreviate(shared));
         }
@@ -145,8 +145,8 @@ final class ObjectPreparer {
      * Returns the fields that differ between the backup and a live object. Owner references and a PV's claimRef are
      * ignored.
      */
-    List<String> differences(ObjectPath from, JsonNode copy, JsonNode existing) {
-        ObjectNode one = copy.deepCopy();
+    List<String> differences(ObjectPath from, JsonNode backedUp, JsonNode existing) {
+        ObjectNode one = backedUp.deepCopy();
         ObjectNode other = existing.deepCopy();
         sanitize(from.resource(), one);
         try {
@@ -182,7 +182,7 @@ final class ObjectPreparer {
      */
     private List<String> mapNamespaces(ObjectPath from, ObjectNode object) {
         List<String> removed = new ArrayList<>();
-        ObjectPath to = restoreFilter.target(from);
+        ObjectPath to = restoreFilter.targetPath(from);
         if (!to.equals(from)
                 || mapping.isMapped(object.at("/spec/claimRef/namespace").asText())) {
             mapping.apply(from.resource(), object);
@@ -193,8 +193,8 @@ final class ObjectPreparer {
         }
         metadata.put("name", to.name());
         if (!to.equals(from) && HelmRelease.isReleaseRecord(from.resource(), object)) {
-            HelmRelease.move(
-                    from.resource(), object, mapping, new HelmManifest(mapping, cluster::resource, removed::add));
+            HelmRelease.mapNamespace(
+                    from.resource(), object, mapping, new HelmManifest(mapping, cluster::findResource, removed::add));
         }
         return removed.stream().distinct().toList();
     }

@@ -98,10 +98,10 @@ final class ObjectWriter {
      */
     Result restore(PlannedAction planned, boolean reassign) {
         try {
-            Result result =
-                    postProcess(planned.action() == Action.CREATE ? create(planned, reassign) : attempt(planned));
+            Result result = postProcess(
+                    planned.action() == Action.CREATE ? create(planned, reassign) : attemptRestore(planned));
             if (!result.uid().isEmpty()) {
-                owners.put(planned.uid(), result.uid());
+                owners.mapUid(planned.uid(), result.uid());
             }
             return result;
         } catch (KubernetesClientException e) {
@@ -117,13 +117,13 @@ final class ObjectWriter {
         if (result.uid().isEmpty()) {
             return result;
         }
-        if (planned.to().resource().equals(VolumeBinding.PVCS)) {
+        if (planned.targetPath().resource().equals(VolumeBinding.PVCS)) {
             return result.withDetail(
                     binding.rebind(planned, objectPreparer.read(planned.entry()), result.outcome() == Outcome.Created));
         }
-        if (planned.to().resource().equals(SERVICES)
+        if (planned.targetPath().resource().equals(SERVICES)
                 && (result.outcome() == Outcome.Kept || result.outcome() == Outcome.Skipped)) {
-            cluster.get(planned.to()).ifPresent(service -> reportPorts(planned, service));
+            cluster.get(planned.targetPath()).ifPresent(service -> reportPorts(planned, service));
         }
         return result;
     }
@@ -132,7 +132,7 @@ final class ObjectWriter {
         List<String> changes = ServiceAddresses.changedPorts(objectPreparer.read(planned.entry()), service);
         if (!changes.isEmpty()) {
             restoreProgress.warn(
-                    planned.to(), "has different node ports than in the backup: " + String.join(", ", changes));
+                    planned.targetPath(), "has different node ports than in the backup: " + String.join(", ", changes));
         }
         return changes;
     }
@@ -140,19 +140,19 @@ final class ObjectWriter {
     private Result failedResult(PlannedAction planned, KubernetesClientException cause) {
         rethrowDisruption(planned, cause);
         if (planned.action() == Action.CREATE
-                && planned.to().resource().equals("pods")
+                && planned.targetPath().resource().equals("pods")
                 && REJECTION_CODES.contains(cause.getCode())
                 && owners.hasRestoredWorkloadOwner(planned.owners())) {
             // It has what admission added in its original namespace, such as a user ID. Its template does not.
             restoreProgress.warn(
-                    planned.to(),
+                    planned.targetPath(),
                     "is left to its controller, because it was rejected: " + FailureCause.describe(cause));
             return Result.notRestored(planned, Outcome.Omitted, "its controller recreates it", false);
         }
         boolean unknown = cause.getCode() == ClusterObjects.NOT_FOUND
-                && !cluster.serves(planned.to().resource());
+                && !cluster.serves(planned.targetPath().resource());
         String reason = unknown
-                ? "the cluster has no " + planned.to().resource()
+                ? "the cluster has no " + planned.targetPath().resource()
                         + ": install its CRD or API service, then restore again"
                 : Objects.toString(cause.getMessage());
         boolean retriable = TRANSIENT_CODES.contains(cause.getCode()) || cause.getCode() == ClusterObjects.NOT_FOUND;
@@ -162,15 +162,15 @@ final class ObjectWriter {
     /** An unavailable API server is not a failure of the object. An unavailable extension is. */
     private static void rethrowDisruption(PlannedAction planned, KubernetesClientException failure) {
         if (Disruptions.isDisruption(failure)
-                && !ExtensionResources.isUnavailable(planned.to().resource(), failure)) {
+                && !ExtensionResources.isUnavailable(planned.targetPath().resource(), failure)) {
             throw failure;
         }
     }
 
-    private Result attempt(PlannedAction planned) {
+    private Result attemptRestore(PlannedAction planned) {
         return switch (planned.action()) {
             case CREATE -> create(planned, true);
-            case UNDECIDED -> attempt(plan.planDeferred(planned));
+            case UNDECIDED -> attemptRestore(plan.planDeferred(planned));
             case UPDATE -> update(planned);
             case RECREATE -> recreate(planned);
             case KEEP -> existingResult(planned, Outcome.Kept);
@@ -181,41 +181,43 @@ final class ObjectWriter {
     }
 
     private static Result existingResult(PlannedAction planned, Outcome outcome) {
-        LiveObject existing = Objects.requireNonNull(planned.live());
+        LiveObject existing = Objects.requireNonNull(planned.liveObject());
         return new Result(planned, outcome, planned.detail(), existing.uid(), existing.owners(), false);
     }
 
     /** Recreates an object. Nothing is deleted until a dry run shows that the cluster accepts the backed-up object. */
     private Result recreate(PlannedAction planned) {
         ObjectNode body = newObject(planned);
-        if (planned.to().resource().equals(SERVICES)) {
+        if (planned.targetPath().resource().equals(SERVICES)) {
             // The existing object still holds these addresses.
             ServerPopulatedFields.removeAddresses(body.withObject("/spec"));
         }
-        cluster.dryRunCreate(planned.to(), body);
-        cluster.delete(planned.to(), Objects.requireNonNull(planned.live()).uid());
+        cluster.dryRunCreate(planned.targetPath(), body);
+        cluster.delete(
+                planned.targetPath(),
+                Objects.requireNonNull(planned.liveObject()).uid());
         Result created = create(planned, true);
         return new Result(planned, Outcome.Recreated, planned.detail(), created.uid(), created.owners(), false)
                 .withDetail(created.detail());
     }
 
     private ObjectNode newObject(PlannedAction planned) {
-        ObjectNode body = desired(planned);
-        ArrayNode references = owners.restorableReferences(planned.owners(), planned.to());
+        ObjectNode body = desiredObject(planned);
+        ArrayNode references = owners.restorableReferences(planned.owners(), planned.targetPath());
         if (!references.isEmpty()) {
             body.withObject("/metadata").set("ownerReferences", references);
         }
         return body;
     }
 
-    private ObjectNode desired(PlannedAction planned) {
-        return objectPreparer.prepare(planned, warning -> restoreProgress.warn(planned.to(), warning));
+    private ObjectNode desiredObject(PlannedAction planned) {
+        return objectPreparer.prepare(planned, warning -> restoreProgress.warn(planned.targetPath(), warning));
     }
 
     /** Sends the request, and retries a Service without the addresses that are already allocated or out of range. */
     private static ObjectNode send(
             PlannedAction planned, ObjectNode body, boolean reassign, UnaryOperator<ObjectNode> request) {
-        if (!planned.to().resource().equals(SERVICES)) {
+        if (!planned.targetPath().resource().equals(SERVICES)) {
             return request.apply(body);
         }
         ObjectNode original = body.deepCopy();
@@ -234,20 +236,20 @@ final class ObjectWriter {
     }
 
     private Result create(PlannedAction planned, boolean reassign) {
-        if (planned.action() == Action.CREATE && planned.live() != null) {
-            cluster.awaitDeleted(planned.to(), planned.live().uid());
+        if (planned.action() == Action.CREATE && planned.liveObject() != null) {
+            cluster.awaitDeleted(planned.targetPath(), planned.liveObject().uid());
         }
         ObjectNode body = newObject(planned);
-        String detail = planned.to().resource().equals(VolumeBinding.PVCS)
-                ? binding.prepare(planned, objectPreparer.read(planned.entry()), body)
+        String detail = planned.targetPath().resource().equals(VolumeBinding.PVCS)
+                ? binding.prepareClaim(planned, objectPreparer.read(planned.entry()), body)
                 : "";
         for (int attempt = 1; ; attempt++) {
             try {
-                ObjectNode created = send(planned, body, reassign, each -> cluster.create(planned.to(), each));
+                ObjectNode created = send(planned, body, reassign, each -> cluster.create(planned.targetPath(), each));
                 return writtenResult(planned, Outcome.Created, detail, created);
             } catch (KubernetesClientException e) {
                 if (e.getCode() == ClusterObjects.CONFLICT) {
-                    Optional<ObjectNode> existing = cluster.get(planned.to());
+                    Optional<ObjectNode> existing = cluster.get(planned.targetPath());
                     if (existing.isPresent()) {
                         return handleConcurrentCreate(planned, existing.get());
                     }
@@ -269,11 +271,11 @@ final class ObjectWriter {
      */
     private Result handleConcurrentCreate(PlannedAction planned, ObjectNode existing) {
         List<String> differences =
-                objectPreparer.differences(planned.from(), objectPreparer.read(planned.entry()), existing);
+                objectPreparer.differences(planned.sourcePath(), objectPreparer.read(planned.entry()), existing);
         PlannedAction again = new PlannedAction(
                 planned.entry(),
-                planned.from(),
-                planned.to(),
+                planned.sourcePath(),
+                planned.targetPath(),
                 planned.uid(),
                 planned.owners(),
                 differences.isEmpty() ? Action.KEEP : Action.UPDATE,
@@ -281,19 +283,19 @@ final class ObjectWriter {
                 new LiveObject(
                         ClusterObjects.uid(existing), existing.path("metadata").path("ownerReferences")),
                 planned.migration());
-        return attempt(again);
+        return attemptRestore(again);
     }
 
     private Result update(PlannedAction planned) {
         for (int attempt = 1; ; attempt++) {
-            Optional<ObjectNode> existing = cluster.get(planned.to());
+            Optional<ObjectNode> existing = cluster.get(planned.targetPath());
             if (existing.isEmpty()) {
                 return create(planned, true);
             }
-            ObjectNode body = desired(planned);
-            preserveAssignedValues(planned.to(), existing.get(), body);
+            ObjectNode body = desiredObject(planned);
+            preserveAssignedValues(planned.targetPath(), existing.get(), body);
             try {
-                ObjectNode updated = send(planned, body, true, each -> cluster.replace(planned.to(), each));
+                ObjectNode updated = send(planned, body, true, each -> cluster.replace(planned.targetPath(), each));
                 return writtenResult(planned, Outcome.Updated, planned.detail(), updated);
             } catch (KubernetesClientException e) {
                 boolean changed = e.getCode() == ClusterObjects.CONFLICT || TRANSIENT_CODES.contains(e.getCode());
@@ -314,7 +316,7 @@ final class ObjectWriter {
                 metadata.set(field, old.get(field));
             }
         }
-        ObjectNode spec = body.path("spec") instanceof ObjectNode found ? found : ObjectJson.object();
+        ObjectNode spec = body.path("spec") instanceof ObjectNode found ? found : ObjectJson.newObject();
         for (String field : IMMUTABLE_FIELDS.getOrDefault(path.resource(), List.of())) {
             if (existing.path("spec").has(field)) {
                 spec.set(field, existing.path("spec").get(field));
@@ -337,13 +339,13 @@ final class ObjectWriter {
     private Result writtenResult(PlannedAction planned, Outcome outcome, String detail, ObjectNode response) {
         String uid = ClusterObjects.uid(response);
         JsonNode has = response.path("metadata").path("ownerReferences");
-        if (restoreFilter.statusResources().contains(planned.from().resource())) {
+        if (restoreFilter.statusResources().contains(planned.sourcePath().resource())) {
             restoreStatus(planned);
         }
-        ForeignSchedules.warning(planned.to(), response)
-                .ifPresent(warning -> restoreProgress.warn(planned.to(), warning));
+        ForeignSchedules.warning(planned.targetPath(), response)
+                .ifPresent(warning -> restoreProgress.warn(planned.targetPath(), warning));
         Result result = new Result(planned, outcome, detail, uid, has, false);
-        if (!planned.to().resource().equals(SERVICES)) {
+        if (!planned.targetPath().resource().equals(SERVICES)) {
             return result;
         }
         List<String> changes = new ArrayList<>(reportPorts(planned, response));
@@ -356,10 +358,10 @@ final class ObjectWriter {
         if (copy.isMissingNode()) {
             return;
         }
-        ObjectNode status = ObjectJson.object();
+        ObjectNode status = ObjectJson.newObject();
         status.set(ServerPopulatedFields.STATUS, copy);
         try {
-            cluster.mergePatch(planned.to(), "/status", status);
+            cluster.mergePatch(planned.targetPath(), "/status", status);
         } catch (KubernetesClientException e) {
             // Without a status subresource, the status was written with the object.
             if (e.getCode() != ClusterObjects.NOT_FOUND) {
@@ -376,7 +378,7 @@ final class ObjectWriter {
             return Optional.empty();
         }
         try {
-            ArrayNode references = owners.restorableReferences(planned.owners(), planned.to());
+            ArrayNode references = owners.restorableReferences(planned.owners(), planned.targetPath());
             if (OwnerReferenceMapper.merge(result.owners(), references).size()
                     > result.owners().size()) {
                 restoreOwners(result, references);
@@ -397,15 +399,15 @@ final class ObjectWriter {
     }
 
     private void restoreOwners(Result result, ArrayNode references) {
-        Optional<ObjectNode> existing = cluster.get(result.planned().to());
+        Optional<ObjectNode> existing = cluster.get(result.planned().targetPath());
         if (existing.isPresent() && ClusterObjects.uid(existing.get()).equals(result.uid())) {
             // A controller may have adopted it in the meantime.
             JsonNode has = existing.get().path("metadata").path("ownerReferences");
-            ObjectNode patch = ObjectJson.object();
+            ObjectNode patch = ObjectJson.newObject();
             patch.withObject("/metadata")
                     .put("uid", result.uid())
                     .set("ownerReferences", OwnerReferenceMapper.merge(has, references));
-            cluster.mergePatch(result.planned().to(), "", patch);
+            cluster.mergePatch(result.planned().targetPath(), "", patch);
         }
     }
 
@@ -414,7 +416,7 @@ final class ObjectWriter {
      * restore.
      */
     private void restoreManagedFields(PlannedAction planned) {
-        ArrayNode managers = ObjectJson.object().arrayNode();
+        ArrayNode managers = ObjectJson.newObject().arrayNode();
         for (JsonNode manager :
                 objectPreparer.read(planned.entry()).path("metadata").path("managedFields")) {
             if (!manager.has("subresource")) {
@@ -424,10 +426,10 @@ final class ObjectWriter {
         if (!managers.isEmpty()) {
             String mapped = owners.replaceUids(
                     new String(ObjectJson.write(managers), StandardCharsets.UTF_8), planned.owners());
-            ObjectNode patch = ObjectJson.object();
+            ObjectNode patch = ObjectJson.newObject();
             patch.withObject("/metadata").set("managedFields", ObjectJson.readAny(mapped));
             try {
-                cluster.mergePatch(planned.to(), "", patch);
+                cluster.mergePatch(planned.targetPath(), "", patch);
             } catch (KubernetesClientException e) {
                 // The object is still restored; its manager has to force one apply.
             }

@@ -33,10 +33,10 @@ final class OwnerReferenceMapper {
     }
 
     /**
-     * @param now the UID of the restored object
+     * @param restoredUid the UID of the restored object
      */
-    void put(String before, String now) {
-        restoredUids.put(before, now);
+    void mapUid(String originalUid, String restoredUid) {
+        restoredUids.put(originalUid, restoredUid);
     }
 
     /** Returns whether one of the owners is a built-in workload that is also being restored. */
@@ -48,7 +48,7 @@ final class OwnerReferenceMapper {
 
     /** Returns the owner references that can be restored now. */
     ArrayNode restorableReferences(JsonNode owners, ObjectPath dependent) {
-        ArrayNode mapped = ObjectJson.object().arrayNode();
+        ArrayNode mapped = ObjectJson.newObject().arrayNode();
         for (JsonNode owner : owners) {
             String before = owner.path("uid").asText();
             if (!uidsInRun.contains(before)
@@ -66,7 +66,7 @@ final class OwnerReferenceMapper {
 
     /** Merges the restored owner references into the existing ones. */
     static ArrayNode merge(JsonNode existing, ArrayNode restored) {
-        ArrayNode all = ObjectJson.object().arrayNode();
+        ArrayNode all = ObjectJson.newObject().arrayNode();
         Set<String> uids = new HashSet<>();
         existing.forEach(owner -> {
             all.add(owner);

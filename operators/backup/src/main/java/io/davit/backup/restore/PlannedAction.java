@@ -9,23 +9,23 @@ import org.jspecify.annotations.Nullable;
 /**
  * The planned action for one object of a run.
  *
- * @param from the object's path in the run
- * @param to the path it is restored to
+ * @param sourcePath the object's path in the run
+ * @param targetPath the path it is restored to
  * @param uid its UID in the backup
  * @param owners its owner references in the backup
  * @param detail the fields that differ, or the reason it is skipped
- * @param live the live object, or null; if the action is still to create, the live object is terminating
+ * @param liveObject the live object, or null; if the action is still to create, the live object is terminating
  * @param migration what mappings and patches change in the object
  */
 record PlannedAction(
         Entry entry,
-        ObjectPath from,
-        ObjectPath to,
+        ObjectPath sourcePath,
+        ObjectPath targetPath,
         String uid,
         JsonNode owners,
         Action action,
         String detail,
-        @Nullable LiveObject live,
+        @Nullable LiveObject liveObject,
         Changes migration) {
 
     enum Action {
@@ -47,12 +47,12 @@ record PlannedAction(
     }
 
     PlannedAction withAction(Action other, String reason) {
-        return new PlannedAction(entry, from, to, uid, owners, other, reason, live, migration);
+        return new PlannedAction(entry, sourcePath, targetPath, uid, owners, other, reason, liveObject, migration);
     }
 
     /** Returns whether the object is restored into another namespace. */
     boolean isMapped() {
-        return !from.equals(to);
+        return !sourcePath.equals(targetPath);
     }
 
     /**

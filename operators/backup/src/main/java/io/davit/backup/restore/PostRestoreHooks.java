@@ -171,10 +171,10 @@ final class PostRestoreHooks {
         while (result(hook).phase() == Phase.Running) {
             Set<String> finished = new HashSet<>(orEmpty(result(hook).succeededPods()));
             finished.addAll(orEmpty(result(hook).failedPods()));
-            switch (pods.next(finished)) {
+            switch (pods.nextStep(finished)) {
                 case Step.Run(PodContainer container) -> {
                     report.accept("running hook %s in pod %s".formatted(hook.name(), container.pod()));
-                    record(hook, container.pod(), new HookRunner(client).run(hook, container));
+                    recordResult(hook, container.pod(), new HookRunner(client).run(hook, container));
                     deadline = clock.instant().plusSeconds(spec.waitTimeoutSeconds());
                 }
                 case Step.Wait(String reason) -> {
@@ -198,7 +198,7 @@ final class PostRestoreHooks {
         }
     }
 
-    private void record(Hook hook, String pod, Optional<String> failure) {
+    private void recordResult(Hook hook, String pod, Optional<String> failure) {
         RestoreHooks.Status before = result(hook);
         boolean stops = failure.isPresent() && hook.onError() != Hook.OnError.Continue;
         results.put(

@@ -51,7 +51,8 @@ record RestorableVolumes(Set<String> pvcsWithData, Map<String, Quantity> snapsho
 
     /** Omits a PV whose data is restored into a new volume: its storage may be lost, or in use by the original. */
     PlannedAction omitReplacedPv(PlannedAction planned, ObjectPreparer objectPreparer) {
-        if (planned.action() != Action.CREATE || !planned.from().resource().equals(VolumeBinding.PVS)) {
+        if (planned.action() != Action.CREATE
+                || !planned.sourcePath().resource().equals(VolumeBinding.PVS)) {
             return planned;
         }
         JsonNode volume = objectPreparer.read(planned.entry());
@@ -64,20 +65,20 @@ record RestorableVolumes(Set<String> pvcsWithData, Map<String, Quantity> snapsho
 
     /** Marks a new PVC as awaiting its data. */
     void markAwaitingData(PlannedAction planned, ObjectNode claim) {
-        if (hasData(planned.from())) {
+        if (hasData(planned.sourcePath())) {
             claim.withObject("/metadata")
                     .withObject("/annotations")
                     .put(ServerPopulatedFields.AWAITS_FILES_ANNOTATION, run);
         }
         Quantity size = snapshotSizes.get(
-                planned.from().namespace() + "/" + planned.from().name());
+                planned.sourcePath().namespace() + "/" + planned.sourcePath().name());
         if (size != null) {
             SnapshotRestorer.ensureMinStorageRequest(claim, size);
             claim.withObject("/spec")
                     .putObject("dataSource")
                     .put("apiGroup", VolumeSnapshots.GROUP)
                     .put("kind", "VolumeSnapshot")
-                    .put("name", snapshotName(planned.to()));
+                    .put("name", snapshotName(planned.targetPath()));
         }
     }
 

@@ -30,7 +30,7 @@ final class RestoreExecutor {
      */
     private static final List<Integer> RETRY_DELAYS_MILLIS = List.of(500, 1_000, 2_000, 4_000, 8_000);
 
-    private final List<PlannedAction> planned;
+    private final List<PlannedAction> plannedActions;
     private final ClusterObjects cluster;
     private final ObjectWriter writer;
     private final RestoreProgress restoreProgress;
@@ -39,7 +39,7 @@ final class RestoreExecutor {
     private final boolean dryRun;
 
     /** Returns the reason an object must not be written, if any. */
-    private final Function<PlannedAction, Optional<String>> blockers;
+    private final Function<PlannedAction, Optional<String>> blockingReason;
 
     /**
      * Resources, and groups written as {@code *.example.com}, that become available once other objects are restored.
@@ -50,27 +50,27 @@ final class RestoreExecutor {
     private final List<Result> results = new ArrayList<>();
 
     RestoreExecutor(
-            List<PlannedAction> planned,
+            List<PlannedAction> plannedActions,
             ClusterObjects cluster,
             ObjectWriter writer,
             RestoreProgress restoreProgress,
             RestoreTransfer transfer,
             boolean dryRun,
-            Function<PlannedAction, Optional<String>> blockers) {
-        this.blockers = blockers;
-        this.planned = planned;
+            Function<PlannedAction, Optional<String>> blockingReason) {
+        this.blockingReason = blockingReason;
+        this.plannedActions = plannedActions;
         this.cluster = cluster;
         this.writer = writer;
         this.restoreProgress = restoreProgress;
         this.transfer = transfer;
 
         this.dryRun = dryRun;
-        for (PlannedAction each : planned) {
-            switch (each.to().resource()) {
+        for (PlannedAction each : plannedActions) {
+            switch (each.targetPath().resource()) {
                 case "customresourcedefinitions.apiextensions.k8s.io" ->
-                    pendingResources.add(each.to().name());
+                    pendingResources.add(each.targetPath().name());
                 case "apiservices.apiregistration.k8s.io" ->
-                    pendingResources.add(each.to().name().replaceFirst("^[^.]+", "*"));
+                    pendingResources.add(each.targetPath().name().replaceFirst("^[^.]+", "*"));
                 default -> {
                     // defines no resources
                 }
@@ -82,15 +82,16 @@ final class RestoreExecutor {
      * @param files restores volume files, before any workload uses them
      */
     void restoreAll(Runnable files) {
-        Map<Integer, List<PlannedAction>> steps = planned.stream()
+        Map<Integer, List<PlannedAction>> steps = plannedActions.stream()
                 .collect(Collectors.groupingBy(
-                        each -> RestoreOrder.of(each.from().resource()), TreeMap::new, Collectors.toList()));
+                        each -> RestoreOrder.stepOf(each.sourcePath().resource()), TreeMap::new, Collectors.toList()));
         steps.putIfAbsent(RestoreOrder.NAMESPACE_STEP, List.of());
         steps.putIfAbsent(RestoreOrder.LAST_STEP_BEFORE_PODS, List.of());
         List<PlannedAction> postponed = new ArrayList<>();
         steps.forEach((step, objects) -> {
             if (!objects.isEmpty()) {
-                restoreProgress.beginStep("restoring " + objects.getFirst().to().resource());
+                restoreProgress.beginStep(
+                        "restoring " + objects.getFirst().targetPath().resource());
             }
             postponed.addAll(restore(objects, !dryRun));
             switch (step) {
@@ -125,11 +126,11 @@ final class RestoreExecutor {
         for (Result result : all) {
             if (canPostpone
                     && result.retriable()
-                    && mayBecomeServed(result.planned().to())) {
+                    && mayBecomeServed(result.planned().targetPath())) {
                 postponed.add(result.planned());
             } else {
                 results.add(result);
-                restoreProgress.add(result.planned(), result.outcome(), result.detail());
+                restoreProgress.recordOutcome(result.planned(), result.outcome(), result.detail());
             }
         }
         return postponed;
@@ -142,7 +143,7 @@ final class RestoreExecutor {
     }
 
     private Optional<Result> restoreOrDefer(PlannedAction object, Queue<PlannedAction> deferred) {
-        transfer.count(object);
+        transfer.countObjectBytes(object);
         try {
             return Optional.of(Disruptions.retry(() -> restore(object, false)));
         } catch (ObjectWriter.NodePortConflictException e) {
@@ -152,14 +153,15 @@ final class RestoreExecutor {
     }
 
     private Result restore(PlannedAction object, boolean reassign) {
-        Optional<String> blocker = blockers.apply(object);
+        Optional<String> blocker = blockingReason.apply(object);
         if (blocker.isPresent()) {
             return Result.notRestored(object, Outcome.Failed, blocker.get(), false);
         }
         if (dryRun) {
-            boolean isServed = cluster.serves(object.to().resource())
-                    && !newNamespaces.contains(String.valueOf(object.to().namespace()));
-            if (object.action() == Action.CREATE && (!isServed || object.live() != null)) {
+            boolean isServed = cluster.serves(object.targetPath().resource())
+                    && !newNamespaces.contains(
+                            String.valueOf(object.targetPath().namespace()));
+            if (object.action() == Action.CREATE && (!isServed || object.liveObject() != null)) {
                 return Result.notRestored(object, Outcome.Created, "", false);
             }
             if (object.action() == Action.RECREATE) {
@@ -183,14 +185,14 @@ final class RestoreExecutor {
         if (dryRun) {
             return;
         }
-        definitions.forEach(definition -> cluster.awaitEstablished(definition.to()));
+        definitions.forEach(definition -> cluster.awaitEstablished(definition.targetPath()));
         cluster.discover();
     }
 
     /** Creates the target namespaces that are not in the run. */
     private void createMissingNamespaces() {
-        Set<String> all = planned.stream()
-                .map(each -> each.to().namespace())
+        Set<String> all = plannedActions.stream()
+                .map(each -> each.targetPath().namespace())
                 .filter(namespace -> namespace != null)
                 .collect(Collectors.toSet());
         for (String name : all) {
@@ -206,7 +208,7 @@ final class RestoreExecutor {
 
     private void createNamespace(ObjectPath namespace) {
         try {
-            cluster.create(namespace, RestorePlan.namespace(namespace.name()));
+            cluster.create(namespace, RestorePlan.newNamespace(namespace.name()));
             restoreProgress.addUnplanned(namespace, Outcome.Created, "it is not in the backup");
         } catch (KubernetesClientException e) {
             if (e.getCode() != 403 && Disruptions.isDisruption(e)) {
@@ -227,7 +229,7 @@ final class RestoreExecutor {
                         result -> InFlightBytes.withPermits(
                                 result.planned().entry(), () -> Disruptions.retry(() -> writer.finish(result)))))
                 .flatMap(Optional::stream)
-                .forEach(failed ->
-                        restoreProgress.add(failed.planned().to().toString(), failed.outcome(), failed.detail()));
+                .forEach(failed -> restoreProgress.recordOutcome(
+                        failed.planned().targetPath().toString(), failed.outcome(), failed.detail()));
     }
 }

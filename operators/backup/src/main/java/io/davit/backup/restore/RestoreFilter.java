@@ -103,7 +103,7 @@ record RestoreFilter(
     }
 
     /** Returns the path that an object is restored to. */
-    ObjectPath target(ObjectPath object) {
+    ObjectPath targetPath(ObjectPath object) {
         return object.resource().equals(NAMESPACES)
                 ? object.withName(targetNamespace(object.name()))
                 : object.namespace() == null ? object : object.withNamespace(targetNamespace(object.namespace()));

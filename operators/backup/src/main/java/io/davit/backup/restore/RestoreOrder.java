@@ -84,7 +84,7 @@ final class RestoreOrder {
     private RestoreOrder() {}
 
     /** @param resource such as {@code deployments.apps} */
-    static int of(String resource) {
+    static int stepOf(String resource) {
         return STEP_BY_RESOURCE.getOrDefault(
                 resource, ExtensionResources.isExtension(resource) ? CUSTOM_RESOURCE_STEP : LAST_STEP_BEFORE_PODS);
     }

@@ -68,10 +68,10 @@ final class RestorePlan {
         for (PlannedAction each : planned) {
             if (restoreFilter.namespaces().isEmpty()) {
                 // Permission to restore a namespace must not allow creating CRDs, which affect all namespaces.
-                required.add(CRDS + "/" + each.from().resource());
+                required.add(CRDS + "/" + each.sourcePath().resource());
             }
-            if (each.from().namespace() != null) {
-                required.add(NAMESPACES + "/" + each.from().namespace());
+            if (each.sourcePath().namespace() != null) {
+                required.add(NAMESPACES + "/" + each.sourcePath().namespace());
             }
         }
         planned.addAll(planAgainstCluster(foundations.stream()
@@ -83,19 +83,21 @@ final class RestorePlan {
     }
 
     /** Treats a Namespace or CRD that does not match the selector as only a dependency. */
-    private Candidate applyLabelSelector(Candidate foundation) {
-        return foundation.dependencyOnly()
+    private Candidate applyLabelSelector(Candidate candidate) {
+        return candidate.dependencyOnly()
                         || restoreFilter.selector() == null
-                        || restoreFilter.matchesLabels(objectPreparer.readOriginal(foundation.entry()))
-                ? foundation
-                : new Candidate(foundation.entry(), foundation.from(), true);
+                        || restoreFilter.matchesLabels(objectPreparer.readOriginal(candidate.entry()))
+                ? candidate
+                : new Candidate(candidate.entry(), candidate.from(), true);
     }
 
     /** Plans the objects with one list request per resource and namespace. */
     private List<PlannedAction> planAgainstCluster(List<Candidate> candidates) {
         Collection<List<Candidate>> groups = candidates.stream()
                 .collect(Collectors.groupingBy(
-                        each -> restoreFilter.target(each.from()).listUrl(), LinkedHashMap::new, Collectors.toList()))
+                        each -> restoreFilter.targetPath(each.from()).listUrl(),
+                        LinkedHashMap::new,
+                        Collectors.toList()))
                 .values();
         try (Spool spool = new Spool()) {
             return groups.stream()
@@ -109,9 +111,9 @@ final class RestorePlan {
     private List<PlannedAction> planGroup(List<Candidate> group, Spool spool) {
         Map<String, List<Candidate>> unseen = group.stream()
                 .collect(Collectors.groupingBy(
-                        each -> restoreFilter.target(each.from()).name(), LinkedHashMap::new, Collectors.toList()));
+                        each -> restoreFilter.targetPath(each.from()).name(), LinkedHashMap::new, Collectors.toList()));
         List<PlannedAction> planned = new ArrayList<>();
-        ObjectPath any = restoreFilter.target(group.getFirst().from());
+        ObjectPath any = restoreFilter.targetPath(group.getFirst().from());
         boolean listed = true;
         try {
             cluster.list(any, spool, (path, json) -> {
@@ -137,9 +139,9 @@ final class RestorePlan {
     /** Plans an object whose resource was unavailable earlier. */
     PlannedAction planDeferred(PlannedAction undecided) {
         return planDeferred(
-                new Candidate(undecided.entry(), undecided.from(), false),
+                new Candidate(undecided.entry(), undecided.sourcePath(), false),
                 objectPreparer.readOriginal(undecided.entry()),
-                cluster.getIfAvailable(undecided.to()).orElse(null));
+                cluster.getIfAvailable(undecided.targetPath()).orElse(null));
     }
 
     private Optional<PlannedAction> plan(Candidate candidate, byte @Nullable [] existing) {
@@ -170,7 +172,8 @@ final class RestorePlan {
                     .withAction(Action.FAIL, String.valueOf(e.getMessage()));
         }
         ObjectNode copy = migrated.object();
-        PlannedAction planned = planCreate(candidate, copy, existing, objectPreparer.changes(from, original, migrated));
+        PlannedAction planned =
+                planCreate(candidate, copy, existing, objectPreparer.describeChanges(from, original, migrated));
         if (existing == null || existing.path("metadata").has("deletionTimestamp")) {
             return planned;
         }
@@ -184,22 +187,22 @@ final class RestorePlan {
         if (from.resource().equals("services") && policy != ConflictPolicy.Fail) {
             differences.addAll(ServiceAddresses.changedPorts(copy, existing));
         }
-        return planned.withAction(action(true, differences.isEmpty(), policy), String.join(", ", differences));
+        return planned.withAction(chooseAction(true, differences.isEmpty(), policy), String.join(", ", differences));
     }
 
     private PlannedAction planCreate(
-            Candidate candidate, ObjectNode copy, @Nullable ObjectNode existing, Changes migration) {
+            Candidate candidate, ObjectNode backedUp, @Nullable ObjectNode existing, Changes migration) {
         LiveObject present = existing == null
                 ? null
                 : new LiveObject(
                         ClusterObjects.uid(existing),
                         existing.path("metadata").path("ownerReferences").deepCopy());
-        JsonNode owners = copy.path("metadata").path("ownerReferences").deepCopy();
+        JsonNode owners = backedUp.path("metadata").path("ownerReferences").deepCopy();
         return new PlannedAction(
                 candidate.entry(),
                 candidate.from(),
-                restoreFilter.target(candidate.from()),
-                ClusterObjects.uid(copy),
+                restoreFilter.targetPath(candidate.from()),
+                ClusterObjects.uid(backedUp),
                 owners,
                 Action.CREATE,
                 "",
@@ -207,7 +210,7 @@ final class RestorePlan {
                 migration);
     }
 
-    static Action action(boolean present, boolean equal, ConflictPolicy policy) {
+    static Action chooseAction(boolean present, boolean equal, ConflictPolicy policy) {
         if (!present) {
             return Action.CREATE;
         }
@@ -222,8 +225,8 @@ final class RestorePlan {
         };
     }
 
-    static ObjectNode namespace(String name) {
-        ObjectNode namespace = ObjectJson.object();
+    static ObjectNode newNamespace(String name) {
+        ObjectNode namespace = ObjectJson.newObject();
         namespace
                 .put("apiVersion", "v1")
                 .put("kind", "Namespace")

@@ -19,12 +19,12 @@ import org.jspecify.annotations.Nullable;
 /** Counts the outcomes of a restore and reports progress periodically. */
 final class RestoreProgress {
 
-    static final int MAX_LISTED = 100;
+    static final int MAX_LISTED_CHANGES = 100;
     private static final long REPORT_INTERVAL_NANOS = Duration.ofSeconds(1).toNanos();
 
     private final String run;
     private long total;
-    private final int maxListed;
+    private final int maxListedChanges;
     private final Consumer<Restore.Status> listener;
     private final Map<Outcome, Long> counts = new EnumMap<>(Outcome.class);
     private final Map<Outcome, List<Change>> changes = new EnumMap<>(Outcome.class);
@@ -50,9 +50,9 @@ final class RestoreProgress {
         Kept
     }
 
-    /** @param maxListed the maximum number of changes in the status */
-    RestoreProgress(String run, long total, int maxListed, Consumer<Restore.Status> listener) {
-        this.maxListed = maxListed;
+    /** @param maxListedChanges the maximum number of changes in the status */
+    RestoreProgress(String run, long total, int maxListedChanges, Consumer<Restore.Status> listener) {
+        this.maxListedChanges = maxListedChanges;
         this.run = run;
         this.total = total;
         this.listener = listener;
@@ -69,7 +69,7 @@ final class RestoreProgress {
     }
 
     synchronized void warn(String warning) {
-        if (warnings.size() < MAX_LISTED) {
+        if (warnings.size() < MAX_LISTED_CHANGES) {
             warnings.add(warning);
         } else {
             warningsTruncated |= !warnings.contains(warning);
@@ -83,41 +83,41 @@ final class RestoreProgress {
     /** Counts an object that is not in the backup. */
     synchronized void addUnplanned(ObjectPath object, Outcome outcome, String detail) {
         total++;
-        add(object, outcome, detail, List.of());
+        recordOutcome(object, outcome, detail, List.of());
     }
 
     /** Counts an object that is part of the total. */
-    synchronized void add(PlannedAction planned, Outcome outcome, String detail) {
+    synchronized void recordOutcome(PlannedAction planned, Outcome outcome, String detail) {
         boolean written = outcome == Outcome.Created || outcome == Outcome.Updated || outcome == Outcome.Recreated;
         if (written) {
-            planned.migration().warnings().forEach(warning -> warn(planned.to(), warning));
+            planned.migration().warnings().forEach(warning -> warn(planned.targetPath(), warning));
         }
-        add(
-                planned.to(),
+        recordOutcome(
+                planned.targetPath(),
                 outcome,
                 detail,
                 written || outcome == Outcome.Failed ? planned.migration().fields() : List.of());
     }
 
-    private void add(ObjectPath object, Outcome outcome, String detail, List<String> fields) {
+    private void recordOutcome(ObjectPath object, Outcome outcome, String detail, List<String> fields) {
         objectCounts.merge(outcome, 1L, Long::sum);
-        add(object.toString(), outcome, detail, fields);
+        recordOutcome(object.toString(), outcome, detail, fields);
     }
 
     /** Counts a result that is not part of the total, such as that of application data. */
-    synchronized void add(String object, Outcome outcome, String detail) {
-        add(object, outcome, detail, List.of());
+    synchronized void recordOutcome(String object, Outcome outcome, String detail) {
+        recordOutcome(object, outcome, detail, List.of());
     }
 
-    private void add(String object, Outcome outcome, String detail, List<String> fields) {
+    private void recordOutcome(String object, Outcome outcome, String detail, List<String> fields) {
         counts.merge(outcome, 1L, Long::sum);
         List<Change> same = changes.computeIfAbsent(outcome, any -> new ArrayList<>());
         Change change =
                 new Change(object, action(outcome), detail.isEmpty() ? null : detail, fields.isEmpty() ? null : fields);
-        if (!hasNoDetails(change) && same.size() == maxListed) {
+        if (!hasNoDetails(change) && same.size() == maxListedChanges) {
             same.stream().filter(RestoreProgress::hasNoDetails).findFirst().ifPresent(same::remove);
         }
-        if ((outcome != Outcome.Kept || !detail.isEmpty()) && same.size() < maxListed) {
+        if ((outcome != Outcome.Kept || !detail.isEmpty()) && same.size() < maxListedChanges) {
             same.add(change);
         }
         if (System.nanoTime() - lastReportTime > REPORT_INTERVAL_NANOS) {
@@ -156,7 +156,7 @@ final class RestoreProgress {
                 .flatMap(each -> each.getValue().stream()
                         .sorted(Comparator.comparing(RestoreProgress::hasNoDetails)
                                 .thenComparing(Change::object)))
-                .limit(maxListed)
+                .limit(maxListedChanges)
                 .toList();
         return new Restore.Status(
                         progress,

@@ -50,7 +50,7 @@ final class RestoreTransfer {
             Consumer<Transfer> listener) {
         RestoreTransfer transfer = new RestoreTransfer(clock, listener);
         for (DataPath path : paths) {
-            Entry entry = entries.get(path.data());
+            Entry entry = entries.get(path.dataPath());
             if (entry != null) {
                 transfer.pendingDataSizes.put(path, entry.size());
             }
@@ -64,14 +64,14 @@ final class RestoreTransfer {
         return transfer;
     }
 
-    void count(PlannedAction object) {
+    void countObjectBytes(PlannedAction object) {
         if (uncountedObjects.remove(object.entry())) {
-            meter.add(object.entry().size());
+            meter.addBytes(object.entry().size());
         }
     }
 
-    TransferPosition position() {
-        return new TransferPosition(meter::add);
+    TransferPosition newPosition() {
+        return new TransferPosition(meter::addBytes);
     }
 
     InputStream countingStream(InputStream content) {
@@ -84,16 +84,16 @@ final class RestoreTransfer {
             return;
         }
         if (pendingDataSizes.isEmpty()) {
-            end();
+            reportFinalCount();
         } else {
-            meter.setExpectedBytes(meter.current().bytesDone() + remainingData());
-            listener.accept(meter.current());
+            meter.setExpectedBytes(meter.currentProgress().bytesDone() + remainingData());
+            listener.accept(meter.currentProgress());
         }
     }
 
     /** Reports the final count, without an estimate. */
-    void end() {
-        long done = meter.current().bytesDone();
+    void reportFinalCount() {
+        long done = meter.currentProgress().bytesDone();
         listener.accept(new Transfer(done, done, null, null));
     }
 

@@ -37,12 +37,13 @@ public final class SnapshotRestorer {
 
     /** Returns whether a restored PVC has yet to be provisioned from the snapshot of this VolumeSnapshotContent. */
     public static boolean hasPendingPvc(ClusterClient api, String content) {
-        JsonNode handle =
-                new SnapshotRestorer(api).find(VolumeSnapshots.content(content)).at("/status/snapshotHandle");
+        JsonNode handle = new SnapshotRestorer(api)
+                .find(VolumeSnapshots.contentPath(content))
+                .at("/status/snapshotHandle");
         if (handle.isMissingNode()) {
             return false;
         }
-        String imported = VolumeSnapshots.contents().listUrl() + "?labelSelector="
+        String imported = VolumeSnapshots.contentsPath().listUrl() + "?labelSelector="
                 + URLEncoder.encode(VolumeSnapshots.LABEL + "=true", StandardCharsets.UTF_8);
         return api.read(imported, JsonNode.class)
                 .path("items")
@@ -99,8 +100,8 @@ public final class SnapshotRestorer {
     void restore(JsonNode record, PersistentVolumeClaim claim) {
         String namespace = claim.getMetadata().getNamespace();
         String name = claim.getSpec().getDataSource().getName();
-        ObjectPath snapshot = VolumeSnapshots.snapshot(namespace, name);
-        ObjectPath content = VolumeSnapshots.content(name);
+        ObjectPath snapshot = VolumeSnapshots.snapshotPath(namespace, name);
+        ObjectPath content = VolumeSnapshots.contentPath(name);
         ObjectNode known = newLabeledObject("VolumeSnapshotContent", content);
         ObjectNode spec = known.withObject("/spec");
         spec.put("deletionPolicy", "Retain").put("driver", record.path("driver").asText());
@@ -159,7 +160,7 @@ public final class SnapshotRestorer {
     }
 
     private JsonNode originalContent(JsonNode record) {
-        return find(VolumeSnapshots.content(record.path("content").asText()));
+        return find(VolumeSnapshots.contentPath(record.path("content").asText()));
     }
 
     private JsonNode find(ObjectPath path) {
@@ -169,12 +170,12 @@ public final class SnapshotRestorer {
             if (e.getCode() != ClusterObjects.NOT_FOUND) {
                 throw e;
             }
-            return ObjectJson.object();
+            return ObjectJson.newObject();
         }
     }
 
     private static ObjectNode newLabeledObject(String kind, ObjectPath path) {
-        ObjectNode object = ObjectJson.object();
+        ObjectNode object = ObjectJson.newObject();
         object.put("apiVersion", VolumeSnapshots.API_VERSION).put("kind", kind);
         object.withObject("/metadata")
                 .put("name", path.name())

@@ -112,7 +112,7 @@ public final class TrialRestore {
         for (String name : required) {
             ObjectPath path = new ObjectPath("", "v1", NAMESPACES, null, name);
             if (persistingClient.get(path).isEmpty()) {
-                persistingClient.create(path, RestorePlan.namespace(name));
+                persistingClient.create(path, RestorePlan.newNamespace(name));
             }
         }
     }

@@ -17,7 +17,7 @@ final class UnmatchedFilters {
     /** Throws an exception if an object that the Restore names is not among those to restore. */
     static void requireObjects(RestoreFilter restoreFilter, List<PlannedAction> objects, List<DataPath> data) {
         Set<String> missing = new TreeSet<>(restoreFilter.objects());
-        objects.forEach(each -> missing.remove(each.from().toString()));
+        objects.forEach(each -> missing.remove(each.sourcePath().toString()));
         data.forEach(each -> missing.remove(each.toString()));
         if (!missing.isEmpty()) {
             throw new BackupException(
@@ -31,8 +31,8 @@ final class UnmatchedFilters {
         Set<String> namespaces = new HashSet<>();
         Set<String> resources = new HashSet<>();
         for (PlannedAction each : objects) {
-            resources.add(each.from().resource());
-            namespaces.add(RestoreFilter.namespaceOf(each.from()));
+            resources.add(each.sourcePath().resource());
+            namespaces.add(RestoreFilter.namespaceOf(each.sourcePath()));
         }
         for (DataPath each : data) {
             resources.add(each.kind());

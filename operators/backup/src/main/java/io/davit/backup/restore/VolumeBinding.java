@@ -43,7 +43,7 @@ final class VolumeBinding {
     private final RestorableVolumes volumes;
     private final RestoreProgress restoreProgress;
     private final Set<String> restored;
-    private @Nullable List<UnclaimedVolume> unclaimed;
+    private @Nullable List<UnclaimedVolume> unclaimedVolumes;
 
     private record UnclaimedVolume(String name, String storageClass, BigDecimal bytes) {}
 
@@ -56,9 +56,9 @@ final class VolumeBinding {
         this.volumes = volumes;
         this.restoreProgress = restoreProgress;
         this.restored = planned.stream()
-                .filter(each ->
-                        each.action() == Action.CREATE && each.to().resource().equals(PVS))
-                .map(each -> each.to().name())
+                .filter(each -> each.action() == Action.CREATE
+                        && each.targetPath().resource().equals(PVS))
+                .map(each -> each.targetPath().name())
                 .collect(Collectors.toSet());
     }
 
@@ -68,18 +68,18 @@ final class VolumeBinding {
      * @param backup the PVC as it was backed up
      * @return how it differs from the backup; empty if it does not
      */
-    String prepare(PlannedAction planned, JsonNode backup, ObjectNode claim) {
+    String prepareClaim(PlannedAction planned, JsonNode backup, ObjectNode claim) {
         String name = backup.at(VOLUME_NAME).asText();
         boolean otherClass = planned.migration().storageClassChanged();
-        if (otherClass && volumes.hasSnapshot(planned.from())) {
+        if (otherClass && volumes.hasSnapshot(planned.sourcePath())) {
             restoreProgress.warn(
-                    planned.to(),
+                    planned.targetPath(),
                     "is restored from a volume snapshot, and stays pending unless StorageClass %s has the same CSI driver"
                             .formatted(StorageClassMapping.classOf(backup)));
         }
-        if (name.isEmpty() || volumes.hasSnapshot(planned.from())) {
+        if (name.isEmpty() || volumes.hasSnapshot(planned.sourcePath())) {
             volumes.markAwaitingData(planned, claim);
-            if (volumes.hasSnapshot(planned.from())) {
+            if (volumes.hasSnapshot(planned.sourcePath())) {
                 findUnclaimedVolume(claim).ifPresent(other -> {
                     throw new BackupException(
                             "SnapshotFailed",
@@ -89,25 +89,25 @@ final class VolumeBinding {
             }
             return "";
         }
-        JsonNode volume = get(volume(name));
+        JsonNode volume = get(volumePath(name));
         if (otherClass
                 && isLive(volume)
                 && !StorageClassMapping.classOf(volume).equals(StorageClassMapping.classOf(backup))) {
-            return replace(planned, backup, claim, "has another StorageClass", false);
+            return replaceVolume(planned, backup, claim, "has another StorageClass", false);
         }
         boolean free = isUnclaimed(volume) && !planned.isMapped();
-        boolean released = isReleasedBy(planned.to(), volume);
-        boolean hasData = volumes.hasData(planned.from());
+        boolean released = isReleasedBy(planned.targetPath(), volume);
+        boolean hasData = volumes.hasData(planned.sourcePath());
         if (released && hasData && isProvisioned(volume)) {
-            return replace(planned, backup, claim, "keeps its current files", false);
+            return replaceVolume(planned, backup, claim, "keeps its current files", false);
         }
-        if (!free && !released && !isReservedFor(planned.to(), volume) && !restored.contains(name)) {
-            return replace(planned, backup, claim, unavailableReason(volume), isUnclaimed(volume));
+        if (!free && !released && !isReservedFor(planned.targetPath(), volume) && !restored.contains(name)) {
+            return replaceVolume(planned, backup, claim, unavailableReason(volume), isUnclaimed(volume));
         }
         claim.withObject("/spec").put("volumeName", name);
         if (hasData && (released || (free && isProvisioned(volume)))) {
             restoreProgress.warn(
-                    planned.to(),
+                    planned.targetPath(),
                     "PV %s keeps its current files; conflictPolicies: {volumes: Recreate} restores those of the backup"
                             .formatted(name));
         } else {
@@ -117,13 +117,14 @@ final class VolumeBinding {
     }
 
     /**
-     * @param exposed whether the original's PV is unclaimed, so that the restored PVC could be bound to it
+     * @param originalPvUnclaimed whether the original's PV is unclaimed, so that the restored PVC could be bound to it
      */
-    private String replace(PlannedAction planned, JsonNode backup, ObjectNode claim, String blocker, boolean exposed) {
+    private String replaceVolume(
+            PlannedAction planned, JsonNode backup, ObjectNode claim, String blocker, boolean originalPvUnclaimed) {
         volumes.markAwaitingData(planned, claim);
         String name = backup.at(VOLUME_NAME).asText();
         String cause = "PV %s %s".formatted(name, blocker);
-        boolean hasData = volumes.hasData(planned.from());
+        boolean hasData = volumes.hasData(planned.sourcePath());
         JsonNode annotations = backup.at("/metadata/annotations");
         boolean provisioned = annotations.has("volume.kubernetes.io/storage-provisioner")
                 || annotations.has("volume.beta.kubernetes.io/storage-provisioner");
@@ -135,23 +136,24 @@ final class VolumeBinding {
                 ? provisioned
                 : !storageClass.path("provisioner").asText().equals("kubernetes.io/no-provisioner");
         if (dynamic && storageClass.isMissingNode()) {
-            restoreProgress.warn(planned.to(), "its StorageClass %s was not found".formatted(className));
+            restoreProgress.warn(planned.targetPath(), "its StorageClass %s was not found".formatted(className));
         }
         boolean pooled = annotations.has("pv.kubernetes.io/bound-by-controller") && !(dynamic && provisioned);
-        if (hasData && pooled && !exposed) {
+        if (hasData && pooled && !originalPvUnclaimed) {
             return "its files are restored into another volume of its class: " + cause;
         }
         Optional<String> other = dynamic ? findUnclaimedVolume(backup) : Optional.empty();
         if (dynamic && other.isEmpty()) {
             if (!hasData) {
                 restoreProgress.warn(
-                        planned.to(), "gets an empty volume: %s, and its files are not restored".formatted(cause));
+                        planned.targetPath(),
+                        "gets an empty volume: %s, and its files are not restored".formatted(cause));
             }
             return "gets a new volume: " + cause;
         }
         String awaited = name;
         if (planned.isMapped()) {
-            awaited += "-" + planned.to().namespace();
+            awaited += "-" + planned.targetPath().namespace();
         } else if (planned.migration().storageClassChanged() && !className.isEmpty()) {
             awaited += "-" + className;
         }
@@ -162,48 +164,48 @@ final class VolumeBinding {
                         cause,
                         other.map(", and the unclaimed PV %s may hold other data"::formatted)
                                 .orElse(""));
-        restoreProgress.warn(planned.to(), detail);
+        restoreProgress.warn(planned.targetPath(), detail);
         return detail;
     }
 
     /**
      * Binds a pending PVC to its former, retained PV, which still refers to the UID of the deleted PVC.
      *
-     * @param created whether {@link #prepare} has reported what else the PVC is waiting for
+     * @param created whether {@link #prepareClaim} has reported what else the PVC is waiting for
      * @return a description of the change; empty if there was none
      */
     String rebind(PlannedAction planned, JsonNode backup, boolean created) {
         for (int attempt = 1; ; attempt++) {
-            JsonNode claim = get(planned.to());
+            JsonNode claim = get(planned.targetPath());
             String name = claim.at(VOLUME_NAME).asText();
             if (name.isEmpty() || claim.at("/status/phase").asText().equals("Bound")) {
                 return "";
             }
-            JsonNode volume = get(volume(name));
+            JsonNode volume = get(volumePath(name));
             String uid = ClusterObjects.uid(claim);
             if (isUnclaimed(volume)
-                    || isReservedFor(planned.to(), volume)
+                    || isReservedFor(planned.targetPath(), volume)
                     || volume.at(CLAIM_REF).path("uid").asText().equals(uid)) {
                 return "";
             }
-            if (!isReleasedBy(planned.to(), volume)
+            if (!isReleasedBy(planned.targetPath(), volume)
                     || !name.equals(backup.at(VOLUME_NAME).asText())) {
                 if (!created) {
                     restoreProgress.warn(
-                            planned.to(), "is pending: PV %s %s".formatted(name, unavailableReason(volume)));
+                            planned.targetPath(), "is pending: PV %s %s".formatted(name, unavailableReason(volume)));
                 }
                 return "";
             }
-            ObjectNode patch = ObjectJson.object();
+            ObjectNode patch = ObjectJson.newObject();
             patch.withObject("/metadata").set("resourceVersion", volume.at("/metadata/resourceVersion"));
             patch.withObject(CLAIM_REF).put("uid", uid).putNull("resourceVersion");
             try {
-                cluster.mergePatch(volume(name), "", patch);
+                cluster.mergePatch(volumePath(name), "", patch);
                 return "bound to the Released PV %s again".formatted(name);
             } catch (KubernetesClientException e) {
                 if (e.getCode() != ClusterObjects.CONFLICT || attempt == MAX_ATTEMPTS) {
                     restoreProgress.warn(
-                            planned.to(),
+                            planned.targetPath(),
                             "is pending until spec.claimRef.uid is removed from the Released PV %s: %s"
                                     .formatted(name, e.getMessage()));
                     return "";
@@ -268,11 +270,11 @@ final class VolumeBinding {
 
     /** Finds a PV that Kubernetes would bind to the PVC rather than provision one. */
     private synchronized Optional<String> findUnclaimedVolume(JsonNode claim) {
-        if (unclaimed == null) {
-            unclaimed = listUnclaimed();
+        if (unclaimedVolumes == null) {
+            unclaimedVolumes = listUnclaimed();
         }
-        BigDecimal requested = bytes(claim.at("/spec/resources/requests"));
-        return unclaimed.stream()
+        BigDecimal requested = storageBytes(claim.at("/spec/resources/requests"));
+        return unclaimedVolumes.stream()
                 .filter(each ->
                         each.storageClass().equals(claim.at(STORAGE_CLASS_NAME).asText())
                                 && each.bytes().compareTo(requested) >= 0)
@@ -283,11 +285,13 @@ final class VolumeBinding {
     private List<UnclaimedVolume> listUnclaimed() {
         List<UnclaimedVolume> unclaimeds = new ArrayList<>();
         try (Spool spool = new Spool()) {
-            cluster.list(volume("any"), spool, (path, json) -> {
+            cluster.list(volumePath("any"), spool, (path, json) -> {
                 JsonNode volume = ObjectJson.read(path.toString(), json);
                 if (isUnclaimed(volume)) {
                     unclaimeds.add(new UnclaimedVolume(
-                            path.name(), volume.at(STORAGE_CLASS_NAME).asText(), bytes(volume.at("/spec/capacity"))));
+                            path.name(),
+                            volume.at(STORAGE_CLASS_NAME).asText(),
+                            storageBytes(volume.at("/spec/capacity"))));
                 }
             });
         } catch (KubernetesClientException e) {
@@ -298,7 +302,7 @@ final class VolumeBinding {
         return unclaimeds;
     }
 
-    private static BigDecimal bytes(JsonNode resources) {
+    private static BigDecimal storageBytes(JsonNode resources) {
         return new Quantity(resources.path("storage").asText("0")).getNumericalAmount();
     }
 
@@ -314,7 +318,7 @@ final class VolumeBinding {
         }
     }
 
-    private static ObjectPath volume(String name) {
+    private static ObjectPath volumePath(String name) {
         return new ObjectPath("", "v1", PVS, null, name);
     }
 }

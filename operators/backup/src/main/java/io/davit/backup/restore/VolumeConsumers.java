@@ -59,7 +59,7 @@ final class VolumeConsumers {
         this.overwritten = planned.stream()
                 .filter(each ->
                         each.action() == PlannedAction.Action.UPDATE || each.action() == PlannedAction.Action.RECREATE)
-                .map(PlannedAction::to)
+                .map(PlannedAction::targetPath)
                 .collect(Collectors.toSet());
     }
 
@@ -68,11 +68,11 @@ final class VolumeConsumers {
      *
      * @param namespace the PVC's namespace in the backup
      */
-    Optional<JsonNode> of(String namespace, String claim) {
+    Optional<JsonNode> findConsumer(String namespace, String claim) {
         if (!loadedNamespace.equals(namespace)) {
             workloads.clear();
-            loadLive(filter.targetNamespace(namespace));
-            loadBackedUp(namespace);
+            loadLiveWorkloads(filter.targetNamespace(namespace));
+            loadBackedUpWorkloads(namespace);
             loadedNamespace = namespace;
         }
         return workloads.stream()
@@ -81,7 +81,7 @@ final class VolumeConsumers {
                 .map(Workload::object);
     }
 
-    private void loadLive(String namespace) {
+    private void loadLiveWorkloads(String namespace) {
         try (Spool spool = new Spool()) {
             for (ObjectPath kind : CONTROLLERS) {
                 cluster.list(kind.withNamespace(namespace), spool, (path, json) -> {
@@ -89,14 +89,14 @@ final class VolumeConsumers {
                     if (!overwritten.contains(path)
                             && FinishedObjects.skipReason(path.resource(), object)
                                     .isEmpty()) {
-                        add(Source.LIVE, object);
+                        addIfUsesPvcs(Source.LIVE, object);
                     }
                 });
             }
         }
     }
 
-    private void loadBackedUp(String namespace) {
+    private void loadBackedUpWorkloads(String namespace) {
         try (var entries = run.entries()) {
             entries.forEach(entry -> ObjectPath.parse(entry.path())
                     .filter(path -> namespace.equals(path.namespace()))
@@ -113,14 +113,14 @@ final class VolumeConsumers {
             ObjectNode original = preparer.readOriginal(entry);
             ObjectNode object = preparer.migrate(path, original).object();
             if (FinishedObjects.skipReason(path.resource(), original).isEmpty()) {
-                add(pod ? Source.POD : object.equals(original) ? Source.CONTROLLER : Source.MIGRATED, object);
+                addIfUsesPvcs(pod ? Source.POD : object.equals(original) ? Source.CONTROLLER : Source.MIGRATED, object);
             }
         } catch (BackupException e) {
             // A patch does not apply, so the workload is not restored, which the plan reports.
         }
     }
 
-    private void add(Source source, ObjectNode object) {
+    private void addIfUsesPvcs(Source source, ObjectNode object) {
         if (object.findValue("persistentVolumeClaim") != null
                 || object.path("spec").has("volumeClaimTemplates")) {
             workloads.add(new Workload(

@@ -25,16 +25,16 @@ final class WriteAccessCheck {
     }
 
     /** Throws an exception that lists the missing permissions, if any. */
-    void require(List<PlannedAction> planned) {
+    void requirePermissions(List<PlannedAction> planned) {
         Set<ResourceAttributes> required = new LinkedHashSet<>();
         for (PlannedAction each : planned) {
             String verb = VERBS.get(each.action());
             if (verb != null) {
                 required.add(new ResourceAttributesBuilder()
-                        .withNamespace(each.to().namespace())
+                        .withNamespace(each.targetPath().namespace())
                         .withVerb(verb)
-                        .withGroup(each.to().group())
-                        .withResource(each.to().plural())
+                        .withGroup(each.targetPath().group())
+                        .withResource(each.targetPath().plural())
                         .build());
             }
         }

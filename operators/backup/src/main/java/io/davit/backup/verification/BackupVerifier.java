@@ -105,7 +105,7 @@ public final class BackupVerifier {
                 + "%d objects were restored unchanged".formatted(objects)
                 + (read == 0 ? "" : ", %d data streams are readable".formatted(read))
                 + (failed == 0 ? "" : "; %d cannot be recreated: %s".formatted(failed, formatNames(listed)))
-                + (run.run().isPartial() ? "; " + MissingResources.summary(MissingResources.of(run.run())) : "");
+                + (run.run().isPartial() ? "; " + MissingResources.summary(MissingResources.read(run.run())) : "");
         return new Verification(
                 clock.instant(), failed < objects + read, objects + read, message, failed, List.copyOf(listed));
     }

@@ -38,7 +38,7 @@ import org.springframework.test.context.DynamicPropertySource;
 @DirtiesContext
 class StoredRunOperatorTest {
 
-    private static final byte[] KEY = KeyEncryptionKey.random();
+    private static final byte[] KEY = KeyEncryptionKey.generateKeyBytes();
 
     @TempDir
     private static Path folder;
@@ -170,7 +170,7 @@ class StoredRunOperatorTest {
         assertThat(storedRuns(cluster, "disk")).hasSize(2);
         try (Repository repository = open(cluster, "disk");
                 RunReader reader = repository.read(new RunId(series, "own"))) {
-            assertThat(RunSummary.of(reader))
+            assertThat(RunSummary.summarize(reader))
                     .containsKey("backups.davit.io")
                     .doesNotContainKeys("storedruns.davit.io", "backuprundeletions.davit.io");
         }

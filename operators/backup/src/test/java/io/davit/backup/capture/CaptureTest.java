@@ -146,8 +146,8 @@ class CaptureTest {
         InMemoryRun run = new InMemoryRun();
         List<String> told = new ArrayList<>();
 
-        CaptureResult captureResult =
-                new Capture(client, api).captureStandalone(BackupFixtures.of(BackupFixtures.cluster()), run, told::add);
+        CaptureResult captureResult = new Capture(client, api)
+                .captureStandalone(BackupFixtures.backupOf(BackupFixtures.cluster()), run, told::add);
 
         over.set(true);
         writers.forEach(CompletableFuture::join);
@@ -199,7 +199,7 @@ class CaptureTest {
 
         CaptureResult captureResult = new Capture(client, api)
                 .captureStandalone(
-                        BackupFixtures.of(BackupFixtures.namespace("pond"), BackupFixtures.namespace("pond")),
+                        BackupFixtures.backupOf(BackupFixtures.namespace("pond"), BackupFixtures.namespace("pond")),
                         run,
                         any -> {});
 
@@ -235,7 +235,9 @@ class CaptureTest {
     void failsForAMissingNamespace() {
         assertThatThrownBy(() -> new Capture(client, api)
                         .captureStandalone(
-                                BackupFixtures.of(BackupFixtures.namespace("atlantis")), new InMemoryRun(), any -> {}))
+                                BackupFixtures.backupOf(BackupFixtures.namespace("atlantis")),
+                                new InMemoryRun(),
+                                any -> {}))
                 .isInstanceOf(BackupException.class)
                 .hasMessageContaining("cannot back up namespace atlantis");
     }
@@ -252,7 +254,9 @@ class CaptureTest {
 
         assertThatThrownBy(() -> new Capture(client, api)
                         .captureStandalone(
-                                BackupFixtures.of(BackupFixtures.namespace("titanic")), new InMemoryRun(), any -> {}))
+                                BackupFixtures.backupOf(BackupFixtures.namespace("titanic")),
+                                new InMemoryRun(),
+                                any -> {}))
                 .isInstanceOf(BackupException.class)
                 .hasMessageContaining("titanic: it does not exist or is being deleted");
     }
@@ -264,7 +268,7 @@ class CaptureTest {
 
         assertThatThrownBy(() -> new Capture(client, api)
                         .captureStandalone(
-                                BackupFixtures.of(BackupFixtures.command(dump), BackupFixtures.command(dump)),
+                                BackupFixtures.backupOf(BackupFixtures.command(dump), BackupFixtures.command(dump)),
                                 new InMemoryRun(),
                                 any -> {}))
                 .isInstanceOf(BackupException.class)

@@ -51,7 +51,7 @@ class NamespaceScopeTest {
                         .unmarshal("resources: [secrets, namespaces]\n" + fields.replace("; ", "\n"), Source.class))
                 .toArray(Source[]::new);
         run.commit(new Capture(server.admin(), ClusterClient.of(server.admin()))
-                .captureStandalone(BackupFixtures.of(parsed), run, _ -> {})
+                .captureStandalone(BackupFixtures.backupOf(parsed), run, _ -> {})
                 .metadata());
         return run;
     }
@@ -82,7 +82,7 @@ class NamespaceScopeTest {
 
     @Test
     void aPatternMayMatchNothingButANameMustExist() {
-        assertThat(RunWarnings.of(
+        assertThat(RunWarnings.read(
                         backUp("namespaces: [shop]", "namespaces: ['none-*']").run()))
                 .containsExactly("an item of spec.sources matches no namespace");
         assertThatThrownBy(() -> backUp("namespaces: ['none-*']")).hasMessageContaining("match no object");

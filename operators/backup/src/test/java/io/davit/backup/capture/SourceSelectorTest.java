@@ -40,7 +40,7 @@ class SourceSelectorTest {
     }
 
     private static List<String> urls(Source source) {
-        return SourceSelector.of(source, NamespaceScope.of(source, "home", Stream::empty), SERVED).stream()
+        return SourceSelector.listRequests(source, NamespaceScope.of(source, "home", Stream::empty), SERVED).stream()
                 .map(part -> part.url("limit=1"))
                 .toList();
     }

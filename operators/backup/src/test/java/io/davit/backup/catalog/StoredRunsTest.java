@@ -32,12 +32,12 @@ class StoredRunsTest {
     }
 
     @Test
-    void frequentAndUnverifiedRunsDisplaceNoOthers() {
+    void keepsTheLastVerifiedRunOfEachBackupWithinTheLimit() {
         List<Run> runs = new ArrayList<>(
                 List.of(run("shop/yearly", "old", 0, true), run("shop/hourly", "last-verified", 1, true)));
         IntStream.range(2, 5000).forEach(i -> runs.add(run("shop/hourly", "r" + i, i, false)));
 
-        assertThat(StoredRuns.select(StoredRuns.describe("offsite", runs), 4))
+        assertThat(StoredRuns.selectNewest(StoredRuns.toSpecs("offsite", runs), 4))
                 .extracting(StoredRun.Spec::run)
                 .containsExactlyInAnyOrder("old", "last-verified", "r4999", "r4998");
     }
@@ -53,7 +53,7 @@ class StoredRunsTest {
                 run("mail/" + longName, longName, 0, true),
                 run("shop/etcd/hourly", "snapshot", 0, true));
 
-        List<StoredRun> objects = StoredRuns.describe("offsite", runs).stream()
+        List<StoredRun> objects = StoredRuns.toSpecs("offsite", runs).stream()
                 .map(run -> StoredRuns.toStoredRun(location, run))
                 .toList();
 

@@ -58,7 +58,7 @@ class TruncatedArchivesTest {
     }
 
     @Test
-    void ignoresWhatItCannotParse() throws IOException {
+    void doesNotReportUnparsableDataAsTruncated() throws IOException {
         byte[] oversizedHeader = archive("n".repeat(2 << 20));
 
         assertThat(isTruncated(VOLUME, Arrays.copyOf(oversizedHeader, 2 << 20))).isFalse();

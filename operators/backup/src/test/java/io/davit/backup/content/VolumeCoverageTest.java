@@ -26,10 +26,12 @@ class VolumeCoverageTest {
     @ValueSource(booleans = {true, false})
     void keepsTheLastBackupOfASkippedVolumeButNotOfADeletedOne(boolean recorded, @TempDir Path folder) {
         Repository repository = Repository.open(
-                new FileBlobStore(folder), KeyEncryptionKey.of(KeyEncryptionKey.random()), InstantSource.system());
+                new FileBlobStore(folder),
+                KeyEncryptionKey.of(KeyEncryptionKey.generateKeyBytes()),
+                InstantSource.system());
         ObjectNode copied = recorded ? metadata(List.of(DATA), List.of()) : Json.object();
-        Run older = write(repository, "older", DATA.descriptor(), copied);
-        Run last = write(repository, "last", DATA.descriptor(), copied);
+        Run older = write(repository, "older", DATA.descriptorPath(), copied);
+        Run last = write(repository, "last", DATA.descriptorPath(), copied);
         Run skipped = write(repository, "skipped", "other", metadata(List.of(), List.of(DATA)));
         Run deleted = write(repository, "deleted", "other", metadata(List.of(), List.of()));
 
@@ -43,12 +45,12 @@ class VolumeCoverageTest {
 
     private static ObjectNode metadata(List<DataPath> copied, List<DataPath> skipped) {
         ObjectNode metadata = Json.object();
-        VolumeCoverage.record(metadata, copied, skipped);
+        VolumeCoverage.addToMetadata(metadata, copied, skipped);
         return metadata;
     }
 
     private static Run write(Repository repository, String name, String entry, ObjectNode metadata) {
-        try (RunWriter writer = repository.begin(new RunId("shop/nightly", name))) {
+        try (RunWriter writer = repository.beginRun(new RunId("shop/nightly", name))) {
             writer.add(entry, new byte[1]);
             repository.recordVerification(
                     writer.id(), new Verification(writer.commit(metadata).completed(), true, 1, "intact"));

@@ -98,7 +98,7 @@ class GitExporterTest {
                         "objects/apps/v1/deployments/shop/web", WEB.formatted(7, 1),
                         "objects/example.com/v1/boats/shop/vasa", WEB.formatted(7, 1)));
         var metadata = JsonNodeFactory.instance.objectNode();
-        MissingResources.record(metadata, new MissingResource("*.example.com", "unavailable"));
+        MissingResources.addToMetadata(metadata, new MissingResource("*.example.com", "unavailable"));
 
         try (RunWriter run = GitExporter.begin(remote, null, RUN, InstantSource.fixed(Instant.EPOCH))) {
             run.commit(metadata);
@@ -153,7 +153,7 @@ class GitExporterTest {
             })
     void rejectsNonRemoteUrls(String url) {
         BackupLocation.Git git = new BackupLocation.Git(url, "main", null, null);
-        assertThatThrownBy(() -> GitExporter.check(git, null))
+        assertThatThrownBy(() -> GitExporter.checkReachable(git, null))
                 .isInstanceOf(BackupException.class)
                 .hasMessageStartingWith("spec.git.url")
                 .hasMessageNotContaining("word");
@@ -172,7 +172,7 @@ class GitExporterTest {
     @Test
     void reportsAMissingRepository() {
         GitRemote gone = new GitRemote(folder.resolve("gone").toUri().toString(), "main", null);
-        assertThatThrownBy(gone::exists)
+        assertThatThrownBy(gone::branchExists)
                 .isInstanceOf(RepositoryException.class)
                 .hasMessageContaining("cannot access the Git repository");
         assertThat(Files.exists(folder.resolve("gone"))).isFalse();

@@ -110,7 +110,7 @@ class MigrationTest {
 
     @ParameterizedTest
     @CsvSource({"persistentvolumes", "persistentvolumeclaims"})
-    void mapsTheFieldAndTheAnnotationOfVolumes(String resource) {
+    void mapsTheStorageClassFieldAndAnnotationOfPvsAndPvcs(String resource) {
         String volume = """
                 metadata: {annotations: {volume.beta.kubernetes.io/storage-class: %1$s}}
                 spec: {storageClassName: %1$s}

@@ -20,9 +20,9 @@ class TransferMeterTest {
     void estimatesTheRemainingTimeFromTheRateSinceTheFirstByte() {
         meter.setExpectedBytes(2100);
         now = now.plusSeconds(600);
-        meter.add(1);
+        meter.addBytes(1);
         now = now.plusSeconds(10);
-        meter.add(99);
+        meter.addBytes(99);
 
         assertThat(reports)
                 .containsExactly(
@@ -32,7 +32,7 @@ class TransferMeterTest {
     @Test
     void reportsAtMostOnceEveryTwoSeconds() {
         for (int i = 0; i < 50; i++) {
-            meter.add(1);
+            meter.addBytes(1);
             now = now.plusMillis(100);
         }
 
@@ -45,6 +45,6 @@ class TransferMeterTest {
         meter.countingStream(new ByteArrayInputStream(new byte[11])).readAllBytes();
         now = now.plusSeconds(10);
 
-        assertThat(meter.current()).isEqualTo(new Transfer(11, null, null, null));
+        assertThat(meter.currentProgress()).isEqualTo(new Transfer(11, null, null, null));
     }
 }

@@ -99,7 +99,7 @@ class ClusterRestorerTest {
     private InMemoryRun capture(KubernetesClient client, Backup.Source... sources) {
         InMemoryRun run = new InMemoryRun();
         run.commit(new Capture(client, api)
-                .captureStandalone(BackupFixtures.of(sources), run, any -> {})
+                .captureStandalone(BackupFixtures.backupOf(sources), run, any -> {})
                 .metadata());
         return run;
     }
@@ -448,8 +448,8 @@ class ClusterRestorerTest {
                 .filter(each -> each.getMetadata().getDeletionTimestamp() == null)
                 .findFirst()
                 .orElseThrow();
-        try (RunningCommand running =
-                RunningCommand.start(client, ExecPods.container(pod, null), List.of("sh", "-c", script), false)) {
+        try (RunningCommand running = RunningCommand.start(
+                client, ExecPods.resolveContainer(pod, null), List.of("sh", "-c", script), false)) {
             return new String(running.output().readAllBytes(), StandardCharsets.UTF_8);
         } catch (IOException e) {
             throw new UncheckedIOException(e);

@@ -23,7 +23,7 @@ class OwnerReferenceMapperTest {
     private static final ObjectPath DEPENDENT = new ObjectPath("", "v1", "configmaps", "shop", "any");
 
     private static ArrayNode references(Iterable<String> uids) {
-        ArrayNode references = ObjectJson.object().arrayNode();
+        ArrayNode references = ObjectJson.newObject().arrayNode();
         uids.forEach(uid ->
                 references.addObject().put("kind", "Any").put("name", "n" + uid).put("uid", uid));
         return references;
@@ -64,7 +64,7 @@ class OwnerReferenceMapperTest {
         Map<String, ArrayNode> created = new HashMap<>();
         graph.forEach((uid, of) -> {
             created.put(uid, owners.restorableReferences(references(of), DEPENDENT));
-            owners.put(uid, uid.replace("old", "new"));
+            owners.mapUid(uid, uid.replace("old", "new"));
         });
 
         graph.forEach((uid, of) -> {
@@ -81,7 +81,7 @@ class OwnerReferenceMapperTest {
     @Test
     void aReferenceKeepsItsOtherFields() {
         OwnerReferenceMapper owners = new OwnerReferenceMapper(Set.of("a"), (reference, of) -> false);
-        owners.put("a", "b");
+        owners.mapUid("a", "b");
         ArrayNode reference = references(List.of("a"));
         ((com.fasterxml.jackson.databind.node.ObjectNode) reference.get(0)).put("controller", true);
 

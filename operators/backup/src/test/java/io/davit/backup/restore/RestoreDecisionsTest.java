@@ -39,7 +39,7 @@ class RestoreDecisionsTest {
     })
     void theConflictPolicyAppliesOnlyToDifferences(
             boolean present, boolean equal, ConflictPolicy policy, Action action) {
-        assertThat(RestorePlan.action(present, equal, policy)).isEqualTo(action);
+        assertThat(RestorePlan.chooseAction(present, equal, policy)).isEqualTo(action);
     }
 
     @Test
@@ -58,7 +58,7 @@ class RestoreDecisionsTest {
     }
 
     @Test
-    void neverRecreatesObjectsThatContainOthers() {
+    void neverRecreatesObjectsWhoseDeletionCascades() {
         RestoreFilter restoreFilter = RestoreFilter.of(new Restore.Spec(
                 "nightly",
                 null,

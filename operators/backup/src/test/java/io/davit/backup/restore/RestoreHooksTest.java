@@ -89,7 +89,7 @@ class RestoreHooksTest {
     @Test
     void waitsForEveryReplicaAndResumesWithoutRepeatingACommand() throws IOException {
         backUp(2);
-        Restore restore = scenario.of(
+        Restore restore = scenario.newRestore(
                 MAPPED + "conflictPolicy: Recreate\n" + hooks(loggingHook("a", "COPY"), loggingHook("b", "COPY")));
 
         Restore.Status status = scenario.restore(restore);
@@ -154,10 +154,10 @@ class RestoreHooksTest {
     void rejectsHooksOutsideTheTargetNamespacesBeforeChangingAnything() {
         backUp(0);
         String original = MAPPED + hooks(loggingHook("a", "SOURCE"));
-        Restore resumed = scenario.of(original + "namespaces: [SOURCE]");
+        Restore resumed = scenario.newRestore(original + "namespaces: [SOURCE]");
         resumed.setStatus(new Restore.Status("", "run", null, null, null, null, null, null).withHooks("", List.of()));
 
-        for (Restore restore : List.of(scenario.of(original), resumed)) {
+        for (Restore restore : List.of(scenario.newRestore(original), resumed)) {
             assertThatThrownBy(() -> scenario.restore(restore))
                     .hasMessageContaining("hook a: nothing is restored into namespace " + scenario.source);
         }

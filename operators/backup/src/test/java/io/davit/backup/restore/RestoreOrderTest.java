@@ -32,15 +32,15 @@ class RestoreOrderTest {
                 "resourcequotas",
                 "validatingwebhookconfigurations.admissionregistration.k8s.io");
 
-        assertThat(inOrder.stream().map(RestoreOrder::of)).isSorted().doesNotHaveDuplicates();
+        assertThat(inOrder.stream().map(RestoreOrder::stepOf)).isSorted().doesNotHaveDuplicates();
     }
 
     @Test
     void recognizesCustomResourcesInKubernetesGroups() {
-        int custom = RestoreOrder.of("boats.example.com");
+        int custom = RestoreOrder.stepOf("boats.example.com");
 
         assertThat(Stream.of("gateways.gateway.networking.k8s.io", "verticalpodautoscalers.autoscaling.k8s.io")
-                        .map(RestoreOrder::of))
+                        .map(RestoreOrder::stepOf))
                 .containsOnly(custom);
     }
 }

@@ -73,7 +73,7 @@ class RestoreSafetyTest {
     private InMemoryRun backUp() {
         InMemoryRun run = new InMemoryRun();
         run.commit(new Capture(client, api)
-                .captureStandalone(BackupFixtures.of(BackupFixtures.namespace(namespace)), run, any -> {})
+                .captureStandalone(BackupFixtures.backupOf(BackupFixtures.namespace(namespace)), run, any -> {})
                 .metadata());
         return run;
     }
@@ -224,7 +224,7 @@ class RestoreSafetyTest {
                 kind: ClusterRole
                 metadata: {name: shop, namespace: %s}
                 """.formatted(namespace);
-        ObjectNode release = ObjectJson.object().put("namespace", namespace);
+        ObjectNode release = ObjectJson.newObject().put("namespace", namespace);
         release.put("manifest", manifest.formatted(namespace) + role);
         release.putArray("hooks").addObject().put("manifest", role);
         cluster.apply("""
@@ -290,7 +290,7 @@ class RestoreSafetyTest {
     }
 
     @Test
-    void keepsFreeNodePortsAndReportsOthers() {
+    void keepsFreeNodePortsAndReportsReassignedPorts() {
         cluster.apply("""
                 apiVersion: v1
                 kind: Service

@@ -47,13 +47,13 @@ final class RestoreScenario {
     /** Backs up the given resources of the namespace, and application data. */
     void backUp(List<String> resources, Backup.Source... data) {
         Backup.Source objects = new Backup.Source(List.of(source), false, null, resources, null, null, null);
-        Backup backup = BackupFixtures.of(
+        Backup backup = BackupFixtures.backupOf(
                 Stream.concat(Stream.of(objects), Stream.of(data)).toArray(Backup.Source[]::new));
         run.commit(
                 new Capture(client, api).captureStandalone(backup, run, _ -> {}).metadata());
     }
 
-    Restore of(String spec) {
+    Restore newRestore(String spec) {
         return new KubernetesJson()
                 .serialization()
                 .unmarshal(
@@ -66,7 +66,7 @@ final class RestoreScenario {
     }
 
     Restore.Status restore(String spec) {
-        return restore(of(spec));
+        return restore(newRestore(spec));
     }
 
     Restore.Status restore(Restore restore) {

@@ -84,7 +84,7 @@ class BackupVerifierTest {
                 create(api, ObjectJson.readAny(object));
             }
             run.commit(new Capture(client, api)
-                    .captureStandalone(BackupFixtures.of(BackupFixtures.cluster()), run, any -> {})
+                    .captureStandalone(BackupFixtures.backupOf(BackupFixtures.cluster()), run, any -> {})
                     .metadata());
         }
     }
@@ -217,8 +217,10 @@ class BackupVerifierTest {
                         lost -> assertThat(lost).startsWith("ships.example.org/shop/lost: not verified"));
 
         try (Repository repository = Repository.open(
-                new FileBlobStore(directory), KeyEncryptionKey.of(KeyEncryptionKey.random()), InstantSource.system())) {
-            try (RunWriter writer = repository.begin(objects.id())) {
+                new FileBlobStore(directory),
+                KeyEncryptionKey.of(KeyEncryptionKey.generateKeyBytes()),
+                InstantSource.system())) {
+            try (RunWriter writer = repository.beginRun(objects.id())) {
                 writer.commit(objects.run().metadata());
             }
             repository.recordVerification(objects.id(), verification);
@@ -230,9 +232,9 @@ class BackupVerifierTest {
     @Test
     void aFlippedBitInTheRepositoryFailsTheRun(@TempDir Path directory) throws IOException {
         RunId id = new RunId("shop/nightly", "nightly-1");
-        KeyEncryptionKey key = KeyEncryptionKey.of(KeyEncryptionKey.random());
+        KeyEncryptionKey key = KeyEncryptionKey.of(KeyEncryptionKey.generateKeyBytes());
         try (Repository repository = Repository.open(new FileBlobStore(directory), key, InstantSource.system())) {
-            try (RunWriter writer = repository.begin(id)) {
+            try (RunWriter writer = repository.beginRun(id)) {
                 run.paths().forEach(path -> writer.add(path, run.get(path)));
                 writer.commit(run.run().metadata());
             }

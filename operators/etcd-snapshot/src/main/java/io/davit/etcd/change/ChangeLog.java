@@ -30,7 +30,7 @@ import org.slf4j.LoggerFactory;
  * of a snapshot. Only one segment can have a given number, so one of two concurrent writers detects the conflict. A
  * reader that follows the segments sees each change once; the log ends at the first missing segment.
  *
- * <p>A segment is written every few seconds, and reading each takes a request, so they are later {@linkplain #merge
+ * <p>A segment is written every few seconds, and reading each takes a request, so they are later {@linkplain #mergeSegments
  * merged} into a separate journal. A writer that resumes after a long pause may then reuse a number; the overlapping
  * changes are identical and count once.
  *
@@ -58,7 +58,7 @@ public final class ChangeLog {
     private static final int LOOKBACK_SEGMENTS = 16;
 
     private final Journal journal;
-    private final Journal merged;
+    private final Journal mergedJournal;
     private final Journal markers;
 
     /**
@@ -66,7 +66,7 @@ public final class ChangeLog {
      */
     public ChangeLog(Repository repository, String name) {
         this.journal = repository.journal(name);
-        this.merged = repository.journal(name + "/merged");
+        this.mergedJournal = repository.journal(name + "/merged");
         this.markers = repository.journal(name + "/markers");
     }
 
@@ -90,7 +90,7 @@ public final class ChangeLog {
         Optional<byte[]> link = journal.read(List.of(number)).findFirst().orElseThrow();
         if (link.isEmpty()) {
             LOG.warn("The changes after revision {} are damaged; reading them from etcd again", number);
-            mark(number + 1);
+            writeMarker(number + 1);
             journal.delete(List.of(number));
         }
         return Optional.of(
@@ -109,22 +109,22 @@ public final class ChangeLog {
     /** Deletes all segments, including the record that closes the log. */
     public void delete() {
         markers.delete(markers.recordNumbers());
-        merged.delete(merged.recordNumbers());
+        mergedJournal.delete(mergedJournal.recordNumbers());
         journal.delete(journal.recordNumbers());
     }
 
     /**
      * @return false if another writer has already written the segment after that revision
      */
-    boolean add(ChangeLogSegment changeLogSegment) {
+    boolean addSegment(ChangeLogSegment changeLogSegment) {
         boolean added = journal.add(changeLogSegment.afterRevision(), changeLogSegment.toBytes());
         if (added) {
-            mark(changeLogSegment.lastRevision());
+            writeMarker(changeLogSegment.lastRevision());
         }
         return added;
     }
 
-    private void mark(long revision) {
+    private void writeMarker(long revision) {
         markers.add(revision, new byte[0]);
     }
 
@@ -145,7 +145,7 @@ public final class ChangeLog {
                     Journal journal = locations.get(next).journal();
                     currentJournalRecords = journal.read(locations.subList(next, locations.size()).stream()
                                     .takeWhile(location -> location.journal() == journal)
-                                    .limit(journal == merged ? MERGED_READ_AHEAD : READ_AHEAD)
+                                    .limit(journal == mergedJournal ? MERGED_READ_AHEAD : READ_AHEAD)
                                     .map(SegmentLocation::number)
                                     .toList())
                             .iterator();
@@ -163,7 +163,8 @@ public final class ChangeLog {
     private List<SegmentLocation> segmentsAfter(long revision) {
         NavigableSet<Long> numbers = segmentNumbers();
         NavigableSet<Long> mergedNumbers =
-                merged.recordNumbers(); // Listed second, so that a concurrently merged segment appears in both listings
+                mergedJournal.recordNumbers(); // Listed second, so that a concurrently merged segment appears in both
+        // listings
         // rather than
         // in neither.
         Long first = numbers.headSet(revision, true).descendingSet().stream()
@@ -171,7 +172,7 @@ public final class ChangeLog {
                 .reduce((_, previous) -> previous)
                 .orElse(null);
         return Stream.concat(
-                        segmentsFrom(merged, mergedNumbers, mergedNumbers.floor(revision)),
+                        segmentsFrom(mergedJournal, mergedNumbers, mergedNumbers.floor(revision)),
                         segmentsFrom(journal, numbers, first))
                 .sorted(Comparator.comparing(SegmentLocation::number))
                 .toList();
@@ -199,7 +200,7 @@ public final class ChangeLog {
         List<SegmentLocation> locations = segmentsAfter(revision);
         for (int i = 0; i < MAX_ATTEMPTS; i++) {
             StoredChangeSet found = find(locations, revision, until, recorded);
-            if (found.damage().isEmpty()) {
+            if (found.corruptionMessage().isEmpty()) {
                 return found;
             }
             List<SegmentLocation> now = segmentsAfter(revision);
@@ -208,7 +209,7 @@ public final class ChangeLog {
             }
             locations = now; // Segments were merged while they were being read.
         }
-        throw damaged();
+        throw corruptionError();
     }
 
     private static Set<SegmentLocation> segmentsUpTo(long revision, List<SegmentLocation> locations) {
@@ -218,9 +219,9 @@ public final class ChangeLog {
     }
 
     /**
-     * @param recorded the highest marker; 0 if there is none
+     * @param highestMarker the highest marker; 0 if there is none
      */
-    private StoredChangeSet find(List<SegmentLocation> locations, long revision, long until, long recorded) {
+    private StoredChangeSet find(List<SegmentLocation> locations, long revision, long until, long highestMarker) {
         List<Part> parts = new ArrayList<>();
         Map<Long, Long> leases = new TreeMap<>();
         long last = revision;
@@ -247,16 +248,16 @@ public final class ChangeLog {
                 last,
                 leases,
                 received,
-                last == until ? null : describeLoss(locations, last, unreadable, recorded));
+                last == until ? null : describeLoss(locations, last, unreadable, highestMarker));
     }
 
     /** Describes the lost changes; null if there is no evidence of a revision after the last one read. */
     private static @Nullable String describeLoss(
-            List<SegmentLocation> locations, long last, @Nullable SegmentLocation unreadable, long recorded) {
-        long highest =
-                Math.max(recorded, locations.isEmpty() ? 0 : locations.getLast().number());
+            List<SegmentLocation> locations, long last, @Nullable SegmentLocation unreadable, long highestMarker) {
+        long highest = Math.max(
+                highestMarker, locations.isEmpty() ? 0 : locations.getLast().number());
         if (unreadable != null && (highest > last || highest == unreadable.number())) {
-            return "the changes after revision %d are damaged (%s)".formatted(last, cause(unreadable));
+            return "the changes after revision %d are damaged (%s)".formatted(last, readFailureCause(unreadable));
         }
         if (highest <= last) {
             return null;
@@ -269,7 +270,7 @@ public final class ChangeLog {
         return "the changes of revisions %d to %d are missing".formatted(last + 1, end);
     }
 
-    private static String cause(SegmentLocation location) {
+    private static String readFailureCause(SegmentLocation location) {
         try {
             location.journal().read(location.number());
             return "their file changed while it was read";
@@ -287,37 +288,37 @@ public final class ChangeLog {
     private final class StoredChangeSet implements ChangeSet {
 
         private final List<Part> parts;
-        private final long last;
+        private final long lastRevision;
         private final Map<Long, Long> leases;
         private final @Nullable Instant received;
         private final @Nullable String damage;
 
         StoredChangeSet(
                 List<Part> parts,
-                long last,
+                long lastRevision,
                 Map<Long, Long> leases,
                 @Nullable Instant received,
                 @Nullable String damage) {
             this.parts = parts;
-            this.last = last;
+            this.lastRevision = lastRevision;
             this.leases = leases;
             this.received = received;
             this.damage = damage;
         }
 
         @Override
-        public Optional<Instant> lastReceived() {
+        public Optional<Instant> lastReceivedAt() {
             return Optional.ofNullable(received);
         }
 
         @Override
-        public Optional<String> damage() {
+        public Optional<String> corruptionMessage() {
             return Optional.ofNullable(damage);
         }
 
         @Override
         public long lastRevision() {
-            return last;
+            return lastRevision;
         }
 
         @Override
@@ -326,8 +327,9 @@ public final class ChangeLog {
             for (Optional<ChangeLogSegment> link :
                     read(parts.stream().map(Part::location).toList())) {
                 long after = parts.get(next++).afterRevision();
-                for (KeyChange change : link.orElseThrow(ChangeLog::damaged).changes()) {
-                    if (change.revision() > after && change.revision() <= last) {
+                for (KeyChange change :
+                        link.orElseThrow(ChangeLog::corruptionError).changes()) {
+                    if (change.revision() > after && change.revision() <= lastRevision) {
                         reader.read(change);
                     }
                 }
@@ -340,14 +342,14 @@ public final class ChangeLog {
         }
     }
 
-    private static EtcdException damaged() {
+    private static EtcdException corruptionError() {
         return new EtcdException(Reason.Damaged, "changes were damaged or deleted while they were read: try again");
     }
 
     /**
      * Merges all segments except the last, from which the log continues. Must not run concurrently with another merge.
      */
-    public void merge() {
+    public void mergeSegments() {
         deleteBefore(Long.MAX_VALUE, markers, markers.recordNumbers());
         NavigableSet<Long> numbers = segmentNumbers();
         if (numbers.size() < 3) {
@@ -370,18 +372,18 @@ public final class ChangeLog {
             }
             if (segment.isPresent()) {
                 batch.add(segment.get());
-                size += segment.get().size();
+                size += segment.get().estimatedBytes();
             }
         }
         replaceWithMerged(batch);
     }
 
-    private void replaceWithMerged(List<ChangeLogSegment> links) {
-        if (links.size() > 1) {
-            ChangeLogSegment sum = ChangeLogSegment.of(links);
-            if (isMerged(sum) || merged.add(sum.afterRevision(), sum.toBytes())) {
+    private void replaceWithMerged(List<ChangeLogSegment> segments) {
+        if (segments.size() > 1) {
+            ChangeLogSegment sum = ChangeLogSegment.of(segments);
+            if (isMerged(sum) || mergedJournal.add(sum.afterRevision(), sum.toBytes())) {
                 journal.delete(
-                        links.stream().map(ChangeLogSegment::afterRevision).toList());
+                        segments.stream().map(ChangeLogSegment::afterRevision).toList());
             }
         }
     }
@@ -391,9 +393,10 @@ public final class ChangeLog {
      * input, or a writer may have written the segment again.
      */
     private boolean isMerged(ChangeLogSegment changeLogSegment) {
-        Long before = merged.recordNumbers().floor(changeLogSegment.afterRevision());
+        Long before = mergedJournal.recordNumbers().floor(changeLogSegment.afterRevision());
         return before != null
-                && merged.read(List.of(before))
+                && mergedJournal
+                        .read(List.of(before))
                         .flatMap(Optional::stream)
                         .anyMatch(bytes ->
                                 ChangeLogSegment.read(bytes).lastRevision() >= changeLogSegment.lastRevision());
@@ -401,7 +404,7 @@ public final class ChangeLog {
 
     /** Deletes the segments that no snapshot at or after the revision needs. */
     public void deleteBefore(long revision) {
-        deleteBefore(revision, merged, merged.recordNumbers());
+        deleteBefore(revision, mergedJournal, mergedJournal.recordNumbers());
         deleteBefore(revision, journal, segmentNumbers());
     }
 

@@ -39,8 +39,8 @@ record ChangeLogSegment(long afterRevision, long lastRevision, List<KeyChange> c
     }
 
     /** Returns the approximate heap size in bytes. */
-    int size() {
-        return changes.stream().mapToInt(KeyChange::size).sum();
+    int estimatedBytes() {
+        return changes.stream().mapToInt(KeyChange::estimatedBytes).sum();
     }
 
     /** Returns when a revision was received; null if that was not recorded. */
@@ -49,7 +49,7 @@ record ChangeLogSegment(long afterRevision, long lastRevision, List<KeyChange> c
         return changes.reversed().stream()
                 .filter(change -> change.revision() == revision)
                 .findFirst()
-                .map(KeyChange::received)
+                .map(KeyChange::receivedAt)
                 .orElse(null);
     }
 
@@ -80,9 +80,9 @@ record ChangeLogSegment(long afterRevision, long lastRevision, List<KeyChange> c
     }
 
     private static StoredChange toStored(KeyChange change) {
-        Instant received = change.received();
+        Instant received = change.receivedAt();
         return StoredChange.newBuilder()
-                .setRevisionKey(ByteString.copyFrom(change.revisionKey().bytes()))
+                .setRevisionKey(ByteString.copyFrom(change.revisionKey().toBytes()))
                 .setKeyValue(change.keyValue())
                 .setReceivedUnixNanos(received == null ? 0 : ChronoUnit.NANOS.between(Instant.EPOCH, received))
                 .setLive(change.live())

@@ -157,7 +157,7 @@ public final class ChangeRecorder implements AutoCloseable {
         for (Event event : events) {
             long lease = event.getKv().getLease();
             if (lease != 0 && !leaseTtls.containsKey(lease)) {
-                leaseTtls.put(lease, ttl(lease));
+                leaseTtls.put(lease, leaseTtl(lease));
             }
         }
         events.forEach(this::onEvent);
@@ -204,7 +204,7 @@ public final class ChangeRecorder implements AutoCloseable {
                 ? KeyChange.delete(revision, subRevision, keyValue.getKey())
                 : KeyChange.put(revision, subRevision, keyValue.toByteString());
         changes.add(change.withReceivedTime(clock.instant(), revision > startRevision));
-        size += changes.getLast().size();
+        size += changes.getLast().estimatedBytes();
         if (size > MAX_SEGMENT_BYTES) {
             throw new EtcdException(
                     Reason.Gap,
@@ -217,7 +217,7 @@ public final class ChangeRecorder implements AutoCloseable {
         }
     }
 
-    private long ttl(long lease) {
+    private long leaseTtl(long lease) {
         long seconds = member.grantedTtl(lease);
         return seconds > 0 ? seconds : EXPIRED_LEASE_TTL;
     }
@@ -230,7 +230,7 @@ public final class ChangeRecorder implements AutoCloseable {
         }
         List<KeyChange> complete =
                 changes.stream().takeWhile(change -> change.revision() <= last).toList();
-        if (!changeLog.add(new ChangeLogSegment(writtenRevision, last, complete, leases))) {
+        if (!changeLog.addSegment(new ChangeLogSegment(writtenRevision, last, complete, leases))) {
             throw new EtcdException(
                     Reason.Overtaken,
                     "another writer has already recorded the changes after revision %d".formatted(writtenRevision));
@@ -238,7 +238,7 @@ public final class ChangeRecorder implements AutoCloseable {
         writtenRevision = last;
         changes = new ArrayList<>(changes.subList(complete.size(), changes.size()));
         leases = changes.isEmpty() ? new HashMap<>() : leases;
-        size = changes.stream().mapToInt(KeyChange::size).sum();
+        size = changes.stream().mapToInt(KeyChange::estimatedBytes).sum();
     }
 
     @Override

@@ -39,12 +39,12 @@ public interface ChangeSet {
     Map<Long, Long> leaseTtls();
 
     /** Returns when the last change was received, if that was recorded. */
-    default Optional<Instant> lastReceived() {
+    default Optional<Instant> lastReceivedAt() {
         return Optional.empty();
     }
 
     /** Describes why later requested changes cannot be read; empty if none are lost. */
-    default Optional<String> damage() {
+    default Optional<String> corruptionMessage() {
         return Optional.empty();
     }
 }

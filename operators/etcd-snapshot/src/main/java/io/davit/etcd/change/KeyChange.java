@@ -11,14 +11,14 @@ import org.jspecify.annotations.Nullable;
  *
  * @param revisionKey the entry's key in the database
  * @param keyValue the entry's value
- * @param received when the operator received the change, which is after it was made; null if an earlier release
+ * @param receivedAt when the operator received the change, which is after it was made; null if an earlier release
  *     recorded it
  * @param live whether it was received in real time, rather than while the recording was catching up
  */
 public record KeyChange(
         RevisionKey revisionKey,
         ByteString keyValue,
-        @Nullable Instant received,
+        @Nullable Instant receivedAt,
         boolean live) {
 
     private static final int OVERHEAD_BYTES = 200;
@@ -43,7 +43,7 @@ public record KeyChange(
     }
 
     /** Returns the approximate heap size in bytes. */
-    int size() {
+    int estimatedBytes() {
         return keyValue.size() + OVERHEAD_BYTES;
     }
 

@@ -101,7 +101,7 @@ public final class DataDirectoryWriter {
         try (BoltWriter database = new BoltWriter(snap.resolve("db"))) {
             for (String bucket : snapshot.buckets()) {
                 try (BoltWriter.Bucket copy = database.startBucket(bucket)) {
-                    write(bucket, copy, revision, raft.index());
+                    write(bucket, copy, revision, raft.lastIndex());
                 }
             }
             database.finish();
@@ -119,7 +119,9 @@ public final class DataDirectoryWriter {
                 long last = snapshot.revision();
                 changes.forEach(change -> {
                     if (change.revision() > last) {
-                        copy.put(change.revisionKey().bytes(), change.keyValue().toByteArray());
+                        copy.put(
+                                change.revisionKey().toBytes(),
+                                change.keyValue().toByteArray());
                     }
                 });
             }
@@ -150,7 +152,7 @@ public final class DataDirectoryWriter {
     }
 
     private Map<byte[], byte[]> metaBucket(long revision, long index) {
-        byte[] compacted = new RevisionKey(revision, 0, false).bytes();
+        byte[] compacted = new RevisionKey(revision, 0, false).toBytes();
         ObjectNode voters = Json.object();
         cluster.members().forEach(peer -> voters.withArray("voters").add(RaftFiles.unsigned(peer.id())));
         Map<byte[], byte[]> meta = newSortedMap();

@@ -33,11 +33,11 @@ import tools.jackson.databind.node.ObjectNode;
  */
 final class RaftFiles {
 
-    private static final int METADATA = 1;
-    private static final int ENTRY = 2;
-    private static final int STATE = 3;
-    private static final int CHECKSUM = 4;
-    private static final int SNAPSHOT = 5;
+    private static final int METADATA_RECORD = 1;
+    private static final int ENTRY_RECORD = 2;
+    private static final int STATE_RECORD = 3;
+    private static final int CHECKSUM_RECORD = 4;
+    private static final int SNAPSHOT_RECORD = 5;
 
     static final long TERM = 1;
 
@@ -56,15 +56,16 @@ final class RaftFiles {
     }
 
     /** Returns the index of the last log entry. */
-    long index() {
+    long lastIndex() {
         return members.size();
     }
 
     void writeLog(Path folder, Peer self) throws IOException {
         WalWriter log = new WalWriter();
-        log.add(CHECKSUM, ByteString.EMPTY);
-        log.add(METADATA, WalMetadata.newBuilder().setNodeId(self.id()).setClusterId(cluster.id()));
-        log.add(SNAPSHOT, WalSnapshot.newBuilder().setIndex(0).setTerm(0));
+        log.appendRecord(CHECKSUM_RECORD, ByteString.EMPTY);
+        log.appendRecord(
+                METADATA_RECORD, WalMetadata.newBuilder().setNodeId(self.id()).setClusterId(cluster.id()));
+        log.appendRecord(SNAPSHOT_RECORD, WalSnapshot.newBuilder().setIndex(0).setTerm(0));
         long index = 0;
         for (Peer member : members) {
             index++;
@@ -75,8 +76,8 @@ final class RaftFiles {
                     .setContext(json(memberJson(member)))
                     .build()
                     .toByteString();
-            log.add(
-                    ENTRY,
+            log.appendRecord(
+                    ENTRY_RECORD,
                     Entry.newBuilder()
                             .setType(ENTRY_CONF_CHANGE)
                             .setTerm(TERM)
@@ -84,13 +85,15 @@ final class RaftFiles {
                             .setData(join));
         }
         long vote = members.getFirst().id();
-        log.add(STATE, HardState.newBuilder().setTerm(TERM).setVote(vote).setCommit(index));
-        log.add(SNAPSHOT, WalSnapshot.newBuilder().setIndex(index).setTerm(TERM));
+        log.appendRecord(
+                STATE_RECORD, HardState.newBuilder().setTerm(TERM).setVote(vote).setCommit(index));
+        log.appendRecord(
+                SNAPSHOT_RECORD, WalSnapshot.newBuilder().setIndex(index).setTerm(TERM));
         write(folder.resolve("%016x-%016x.wal".formatted(0, 0)), log.bytes.toByteArray());
     }
 
     void writeSnapshot(Path folder) throws IOException {
-        var metadata = SnapshotMetadata.newBuilder().setIndex(index()).setTerm(TERM);
+        var metadata = SnapshotMetadata.newBuilder().setIndex(lastIndex()).setTerm(TERM);
         members.forEach(member -> metadata.getConfStateBuilder().addVoters(member.id()));
         ByteString snapshot = RaftSnapshot.newBuilder()
                 .setData(json(v2Store()))
@@ -101,7 +104,7 @@ final class RaftFiles {
         checksum.update(snapshot.asReadOnlyByteBuffer());
         var file = SnapFile.newBuilder().setCrc((int) checksum.getValue()).setData(snapshot);
         write(
-                folder.resolve("%016x-%016x.snap".formatted(TERM, index())),
+                folder.resolve("%016x-%016x.snap".formatted(TERM, lastIndex())),
                 file.build().toByteArray());
     }
 
@@ -123,9 +126,9 @@ final class RaftFiles {
 
     /** Returns the v2 store, from which etcd reads the membership at startup. */
     private ObjectNode v2Store() {
-        ObjectNode root = folder("/", 0);
-        ObjectNode cluster = folder("/0", 0);
-        ObjectNode folder = folder("/0/members", 1);
+        ObjectNode root = directoryNode("/", 0);
+        ObjectNode cluster = directoryNode("/0", 0);
+        ObjectNode folder = directoryNode("/0/members", 1);
         long index = 0;
         for (Peer member : members) {
             index++;
@@ -134,19 +137,19 @@ final class RaftFiles {
             member.urls().forEach(urls.putArray("peerURLs")::add);
             ObjectNode attributes = node(path + "/raftAttributes", index, Json.text(urls));
             attributes.putNull("Children");
-            ObjectNode memberNode = folder(path, index);
+            ObjectNode memberNode = directoryNode(path, index);
             children(memberNode).set("raftAttributes", attributes);
             children(folder).set(Long.toHexString(member.id()), memberNode);
         }
         children(cluster).set("members", folder);
         children(root).set("0", cluster);
-        children(root).set("1", folder("/1", 0));
+        children(root).set("1", directoryNode("/1", 0));
         ObjectNode store = Json.object();
         store.set("Root", root);
         return store.put("CurrentIndex", index).put("CurrentVersion", 2);
     }
 
-    private static ObjectNode folder(String path, long index) {
+    private static ObjectNode directoryNode(String path, long index) {
         ObjectNode folder = node(path, index, "");
         folder.putObject("Children");
         return folder;
@@ -183,11 +186,11 @@ final class RaftFiles {
         private final ByteArrayOutputStream bytes = new ByteArrayOutputStream();
         private final CRC32C checksum = new CRC32C();
 
-        void add(int type, Message.Builder data) {
-            add(type, data.build().toByteString());
+        void appendRecord(int type, Message.Builder data) {
+            appendRecord(type, data.build().toByteString());
         }
 
-        void add(int type, ByteString data) {
+        void appendRecord(int type, ByteString data) {
             checksum.update(data.asReadOnlyByteBuffer());
             var header = WalRecord.newBuilder().setType(type).setCrc((int) checksum.getValue());
             byte[] record =

@@ -23,7 +23,7 @@ public record RevisionHash(int hash, long entryCount) {
      * @param like etcd's hash, whose revisions determine the range to hash
      */
     public static RevisionHash of(EtcdDatabase database, KeyValueHash like) throws IOException {
-        BitSet retained = like.compactedRevision() > 0 ? database.currentWrites(like.revision()) : new BitSet();
+        BitSet retained = like.compactedRevision() > 0 ? database.latestWritesAt(like.revision()) : new BitSet();
         CRC32C hash = new CRC32C();
         long[] writes = {0};
         int[] position = {0};

@@ -44,11 +44,11 @@ public final class MaintenanceTask {
     public record ObservedMember(MemberClient member, MemberStatus status) {}
 
     /**
-     * @param defragmented the number of defragmented members
+     * @param defragmentedCount the number of defragmented members
      * @param isFull whether {@code NOSPACE} was raised although nearly all of the database is in use, so that only a
      *     larger quota or fewer objects help
      */
-    public record Result(List<ObservedMember> members, int defragmented, boolean isFull) {}
+    public record Result(List<ObservedMember> members, int defragmentedCount, boolean isFull) {}
 
     /**
      * Defragments the members for which it is worthwhile, and clears {@code NOSPACE} alarms.
@@ -137,7 +137,7 @@ public final class MaintenanceTask {
         order.sort(Comparator.comparing(each -> each.status().isLeader()));
         int count = 0;
         for (ObservedMember each : order) {
-            if (each.member().status().reclaimable() >= Math.max(1, min)) {
+            if (each.member().status().reclaimableBytes() >= Math.max(1, min)) {
                 progress.accept("defragmenting " + each.member().endpoint());
                 each.member().defragment();
                 each.member().status(); // The member must respond again before the next one is paused.

@@ -48,7 +48,7 @@ public final class EtcdWatch implements AutoCloseable {
     EtcdWatch(MemberClient member, Channel channel, long revision) {
         this.member = member;
         this.call = channel.newCall(
-                WatchGrpc.getWatchMethod(), member.options().withMaxInboundMessageSize(MAX_RESPONSE_BYTES));
+                WatchGrpc.getWatchMethod(), member.callOptions().withMaxInboundMessageSize(MAX_RESPONSE_BYTES));
         call.start(
                 new ClientCall.Listener<>() {
                     @Override
@@ -99,7 +99,7 @@ public final class EtcdWatch implements AutoCloseable {
     public Optional<WatchResponse> next(Duration timeout) throws InterruptedException {
         return switch (queue.poll(timeout.toMillis(), TimeUnit.MILLISECONDS)) {
             case null -> Optional.empty();
-            case Signal.End end -> throw member.failure(end.status());
+            case Signal.End end -> throw member.toEtcdException(end.status());
             case Signal.Received response -> {
                 call.request(1);
                 yield Optional.of(validate(response.response()));

@@ -77,7 +77,7 @@ public final class MemberClient implements AutoCloseable {
     private MemberClient(String endpoint, URI url, ChannelCredentials credentials, @Nullable EtcdUser user) {
         this.endpoint = endpoint;
         this.connection = new io.davit.storage.etcd.connection.Member(
-                url, GrpcChannels.remote(url, credentials, KEEP_ALIVE, KEEP_ALIVE));
+                url, GrpcChannels.openRemote(url, credentials, KEEP_ALIVE, KEEP_ALIVE));
         this.user = user;
     }
 
@@ -168,7 +168,7 @@ public final class MemberClient implements AutoCloseable {
      * @param progress receives the number of bytes written so far
      */
     public void saveSnapshot(Path file, LongConsumer progress) throws IOException {
-        SnapshotDownload.save(snapshot(), file, progress, downloaded -> {
+        SnapshotDownload.save(streamSnapshot(), file, progress, downloaded -> {
             try (EtcdDatabase snapshot = EtcdDatabase.open(downloaded)) {
                 List<Finding> findings = snapshot.verify();
                 if (!findings.isEmpty()) {
@@ -181,14 +181,14 @@ public final class MemberClient implements AutoCloseable {
         });
     }
 
-    Iterator<SnapshotResponse> snapshot() {
+    Iterator<SnapshotResponse> streamSnapshot() {
         catchUp();
         authenticate();
         return connection.stream(
                 MaintenanceGrpc.getSnapshotMethod(),
                 SnapshotRequest.getDefaultInstance(),
-                options().withDeadlineAfter(LONG_TIMEOUT.toMinutes() * 8, TimeUnit.MINUTES),
-                e -> failure(e.getStatus()));
+                callOptions().withDeadlineAfter(LONG_TIMEOUT.toMinutes() * 8, TimeUnit.MINUTES),
+                e -> toEtcdException(e.getStatus()));
     }
 
     /** Reclaims the space left by deleted keys. The member serves no other request in the meantime. */
@@ -300,7 +300,7 @@ public final class MemberClient implements AutoCloseable {
                 .build();
     }
 
-    CallOptions options() {
+    CallOptions callOptions() {
         return CallOptions.DEFAULT.withCallCredentials(token);
     }
 
@@ -329,14 +329,14 @@ public final class MemberClient implements AutoCloseable {
 
     private <Q, R> R call(Channel through, MethodDescriptor<Q, R> method, Q request, Duration timeout) {
         try {
-            return send(through, method, request, options(), timeout);
+            return send(through, method, request, callOptions(), timeout);
         } catch (EtcdException e) {
             if (user == null || e.reason() != Reason.Denied) {
                 throw e;
             }
             // The token is missing or has expired, so etcd has not applied the request.
             authenticate();
-            return send(through, method, request, options(), timeout);
+            return send(through, method, request, callOptions(), timeout);
         }
     }
 
@@ -345,11 +345,11 @@ public final class MemberClient implements AutoCloseable {
         try {
             return GrpcCalls.call(through, method, request, options, timeout);
         } catch (StatusRuntimeException e) {
-            throw failure(e.getStatus());
+            throw toEtcdException(e.getStatus());
         }
     }
 
-    EtcdException failure(Status status) {
+    EtcdException toEtcdException(Status status) {
         String message = io.davit.storage.etcd.connection.Member.describe(status);
         boolean malformed = status.getCause() instanceof InvalidProtocolBufferException;
         Reason reason = switch (status.getCode()) {

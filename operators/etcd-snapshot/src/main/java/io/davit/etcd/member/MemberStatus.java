@@ -23,7 +23,7 @@ public record MemberStatus(
         return memberId == leaderId;
     }
 
-    public long reclaimable() {
+    public long reclaimableBytes() {
         return Math.max(0, size - used);
     }
 }

@@ -41,9 +41,9 @@ public final class EmbeddedSnapshotRepository {
     }
 
     /** Takes a snapshot of the store, and stores it if it can be opened. */
-    public Run take(RunId id, String objectUid, Consumer<String> progress) throws IOException {
+    public Run takeSnapshot(RunId id, String objectUid, Consumer<String> progress) throws IOException {
         try (ScratchDirectory folder = ScratchDirectory.create(scratch);
-                RunWriter run = repository.begin(id)) {
+                RunWriter run = repository.beginRun(id)) {
             progress.accept("taking the snapshot");
             Path file = folder.file(ARCHIVE_NAME);
             try (OutputStream out = Files.newOutputStream(file)) {
@@ -55,7 +55,7 @@ public final class EmbeddedSnapshotRepository {
             }
             try (InputStream saved = Files.newInputStream(file)) {
                 KeyValueHash keyValueHash = store.read(saved, folder.file("store"));
-                return LatestSnapshot.record(
+                return LatestSnapshot.save(
                         repository,
                         run.commit(SnapshotMetadata.forEmbeddedStore(
                                         objectUid, run.id().name(), keyValueHash)
@@ -72,7 +72,7 @@ public final class EmbeddedSnapshotRepository {
                 InputStream saved = open(reader)) {
             boolean same = store.read(saved, folder.file("store"))
                     .equals(SnapshotMetadata.of(run).reportedHash());
-            return result(
+            return verificationResult(
                     same,
                     "the restored data %s the store at revision %d"
                             .formatted(same ? "matches" : "differs from", revision));
@@ -80,11 +80,11 @@ public final class EmbeddedSnapshotRepository {
             if (e instanceof RepositoryException broken && broken.reason() == RepositoryException.Reason.Unavailable) {
                 throw e;
             }
-            return result(false, String.valueOf(e.getMessage()));
+            return verificationResult(false, String.valueOf(e.getMessage()));
         }
     }
 
-    private Verification result(boolean passed, String message) {
+    private Verification verificationResult(boolean passed, String message) {
         return new Verification(clock.instant(), passed, 1, message);
     }
 

@@ -50,19 +50,20 @@ public final class EtcdSnapshotRepository {
     }
 
     /** Takes a snapshot of a member, and stores it if it matches the hash that the member reports. */
-    public Run take(MemberClient member, RunId id, String objectUid, Consumer<String> progress) throws IOException {
+    public Run takeSnapshot(MemberClient member, RunId id, String objectUid, Consumer<String> progress)
+            throws IOException {
         try (ScratchDirectory folder = ScratchDirectory.create(scratch)) {
             Path file = folder.file(SNAPSHOT_FILE);
             MemberStatus status = member.status();
-            Optional<String> history = history(id, member, status.clusterId());
+            Optional<String> history = resolveHistoryId(id, member, status.clusterId());
             member.saveSnapshot(file, bytes -> progress.accept("taking the snapshot: %d MB".formatted(bytes >> 20)));
             progress.accept("comparing the snapshot with etcd");
             KeyValueHash keyValueHash = verifyHash(member, file);
             progress.accept("storing the snapshot");
-            try (RunWriter run = repository.begin(id);
+            try (RunWriter run = repository.beginRun(id);
                     InputStream content = Files.newInputStream(file)) {
                 run.add(SNAPSHOT_FILE, content);
-                return LatestSnapshot.record(
+                return LatestSnapshot.save(
                         repository,
                         run.commit(new SnapshotMetadata(
                                         objectUid,
@@ -80,7 +81,7 @@ public final class EtcdSnapshotRepository {
      * Returns the history of the previous snapshot, or a new one if etcd has since changed its cluster ID or gone back
      * to an earlier revision.
      */
-    private Optional<String> history(RunId id, MemberClient member, long cluster) {
+    private Optional<String> resolveHistoryId(RunId id, MemberClient member, long cluster) {
         Optional<Run> before = repository.localRuns(id.series()).stream()
                 .findFirst()
                 .filter(run -> SnapshotMetadata.of(run).clusterId() == cluster);
@@ -97,7 +98,7 @@ public final class EtcdSnapshotRepository {
         }
         return changeLog.isClosed()
                 ? Optional.empty()
-                : Optional.of(SnapshotMetadata.of(before.get()).history());
+                : Optional.of(SnapshotMetadata.of(before.get()).historyId());
     }
 
     private static KeyValueHash verifyHash(MemberClient member, Path file) throws IOException {
@@ -137,7 +138,7 @@ public final class EtcdSnapshotRepository {
             try (EtcdDatabase snapshot = open(run, folder.file(SNAPSHOT_FILE))) {
                 long reached = Math.max(snapshot.revision(), changes.lastRevision());
                 if (reached != expected.revision()) {
-                    return result(
+                    return verificationResult(
                             false, 0, "it ends at revision %d instead of %d".formatted(reached, expected.revision()));
                 }
                 new DataDirectoryWriter(snapshot, changes, SINGLE_MEMBER, 0).write(MEMBER, data);
@@ -145,11 +146,11 @@ public final class EtcdSnapshotRepository {
             try (EtcdDatabase restored = EtcdDatabase.open(data.resolve("member/snap/db"))) {
                 RevisionHash hash = RevisionHash.of(restored, expected);
                 return hash.hash() == expected.hash()
-                        ? result(
+                        ? verificationResult(
                                 true,
                                 hash.entryCount(),
                                 "the restored hash matches etcd's at revision " + expected.revision())
-                        : result(
+                        : verificationResult(
                                 false,
                                 hash.entryCount(),
                                 "the restored hash differs from etcd's at revision " + expected.revision());
@@ -158,11 +159,11 @@ public final class EtcdSnapshotRepository {
             if (e instanceof RepositoryException broken && broken.reason() == RepositoryException.Reason.Unavailable) {
                 throw e;
             }
-            return result(false, 0, String.valueOf(e.getMessage()));
+            return verificationResult(false, 0, String.valueOf(e.getMessage()));
         }
     }
 
-    private Verification result(boolean passed, long compared, String message) {
+    private Verification verificationResult(boolean passed, long compared, String message) {
         return new Verification(clock.instant(), passed, compared, message);
     }
 
@@ -198,13 +199,13 @@ public final class EtcdSnapshotRepository {
      * @throws EtcdException with the reason {@code Damaged} if requested changes are lost
      */
     public RestoreResult restore(
-            Run run, Optional<Long> until, InitialCluster cluster, String member, long raise, Path directory)
+            Run run, Optional<Long> until, InitialCluster cluster, String member, long revisionBump, Path directory)
             throws IOException {
         DataDirectoryWriter.requireEmpty(directory);
         long first = SnapshotMetadata.of(run).revision();
         ChangeSet changes = changeLog(repository, run).changesAfter(first, until.orElse(Long.MAX_VALUE));
-        if (changes.damage().isPresent()) {
-            throw RecoveryPoint.damaged(changes.damage().get(), run, changes.lastRevision());
+        if (changes.corruptionMessage().isPresent()) {
+            throw RecoveryPoint.corruptionError(changes.corruptionMessage().get(), run, changes.lastRevision());
         }
         try (ScratchDirectory folder = ScratchDirectory.create(scratch);
                 EtcdDatabase snapshot = open(run, folder.file(SNAPSHOT_FILE))) {
@@ -215,14 +216,14 @@ public final class EtcdSnapshotRepository {
                         "revision %d cannot be restored from %s, which covers revisions %d to %d"
                                 .formatted(until.get(), run.id(), first, revision));
             }
-            long continued = new DataDirectoryWriter(snapshot, changes, cluster, raise).write(member, directory);
+            long continued = new DataDirectoryWriter(snapshot, changes, cluster, revisionBump).write(member, directory);
             return new RestoreResult(run, revision, continued);
         }
     }
 
     /** Consumes a data directory, which is deleted afterward. */
     public interface DirectoryConsumer {
-        void take(Path directory) throws IOException;
+        void accept(Path directory) throws IOException;
     }
 
     /** Writes a temporary data directory and passes it to the receiver. */
@@ -231,13 +232,13 @@ public final class EtcdSnapshotRepository {
             Optional<Long> until,
             InitialCluster cluster,
             String member,
-            long raise,
+            long revisionBump,
             DirectoryConsumer receiver)
             throws IOException {
         try (ScratchDirectory folder = ScratchDirectory.create(scratch)) {
             Path data = folder.file("data");
-            RestoreResult restored = restore(run, until, cluster, member, raise, data);
-            receiver.take(data);
+            RestoreResult restored = restore(run, until, cluster, member, revisionBump, data);
+            receiver.accept(data);
             return restored;
         }
     }
@@ -245,7 +246,7 @@ public final class EtcdSnapshotRepository {
     /** Returns the change log of a snapshot, which all snapshots of the same history share. */
     public static ChangeLog changeLog(Repository repository, Run run) {
         return new ChangeLog(
-                repository, run.id().series() + "/" + SnapshotMetadata.of(run).history());
+                repository, run.id().series() + "/" + SnapshotMetadata.of(run).historyId());
     }
 
     /** Deletes an expired snapshot, so that a restore does not report it as lost. */

@@ -11,23 +11,23 @@ import java.util.Optional;
 import tools.jackson.databind.JsonNode;
 
 /** The last snapshot that a cluster took in a series. It is recorded separately, so that a restore notices if the snapshot is lost. */
-record LatestSnapshot(String name, Instant started, String history, long revision, Optional<String> cluster) {
+record LatestSnapshot(String name, Instant started, String historyId, long revision, Optional<String> cluster) {
 
     static LatestSnapshot of(Run run) {
         SnapshotMetadata metadata = SnapshotMetadata.of(run);
         return new LatestSnapshot(
-                run.id().name(), run.started(), metadata.history(), metadata.revision(), run.cluster());
+                run.id().name(), run.started(), metadata.historyId(), metadata.revision(), run.cluster());
     }
 
     /** Replaces the record of the run's cluster, and returns the run. */
-    static Run record(Repository repository, Run run) {
+    static Run save(Repository repository, Run run) {
         LatestSnapshot latest = of(run);
         Journal journal = journal(repository, run.id().series());
         NavigableSet<Long> before = journal.recordNumbers();
         byte[] bytes = Json.bytes(Json.object()
                 .put("name", latest.name)
                 .put("started", latest.started.toString())
-                .put("history", latest.history)
+                .put("history", latest.historyId)
                 .put("revision", latest.revision)
                 .put("cluster", latest.cluster.orElse(null)));
         long number = before.isEmpty() ? 0 : before.last() + 1;

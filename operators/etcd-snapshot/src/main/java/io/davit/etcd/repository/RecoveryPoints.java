@@ -20,19 +20,19 @@ public final class RecoveryPoints {
     private final Repository repository;
     private final String series;
     private final List<Run> runs;
-    private final List<LatestSnapshot> latest;
+    private final List<LatestSnapshot> latestSnapshots;
 
     public RecoveryPoints(Repository repository, String series) {
         this.repository = repository;
         this.series = series;
-        this.latest = LatestSnapshot.read(repository, series);
+        this.latestSnapshots = LatestSnapshot.read(repository, series);
         this.runs = repository.readableRuns(series);
     }
 
     private RecoveryPoints(RecoveryPoints all, ClusterChoice choice) {
         this.repository = all.repository;
         this.series = all.series;
-        this.latest = all.latest.stream()
+        this.latestSnapshots = all.latestSnapshots.stream()
                 .filter(each -> choice.includes(each.cluster()))
                 .toList();
         this.runs =
@@ -48,12 +48,12 @@ public final class RecoveryPoints {
      */
     public record Range(long revision, Instant time, Optional<String> damage) {}
 
-    public Range range(Run run) {
+    public Range restorableRange(Run run) {
         ChangeSet changes = changes(run, Long.MAX_VALUE);
         return new Range(
                 changes.lastRevision(),
-                changes.lastReceived().filter(run.started()::isBefore).orElse(run.started()),
-                changes.damage().filter(_ -> !haveExpired(run, changes)));
+                changes.lastReceivedAt().filter(run.started()::isBefore).orElse(run.started()),
+                changes.corruptionMessage().filter(_ -> !haveExpired(run, changes)));
     }
 
     /**
@@ -65,10 +65,10 @@ public final class RecoveryPoints {
         if (target.snapshot() != null) {
             return findAmongRuns(target, now);
         }
-        Optional<String> ownCluster = repository.cluster(runs);
+        Optional<String> ownCluster = repository.clusterId(runs);
         ClusterChoice choice = ClusterChoice.of(runs, ownCluster);
         // The user may mean another cluster, whose only snapshot is lost.
-        Optional<LatestSnapshot> lost = latest.stream()
+        Optional<LatestSnapshot> lost = latestSnapshots.stream()
                 .filter(each ->
                         !choice.includes(each.cluster()) && !choice.cluster().equals(ownCluster))
                 .findFirst();
@@ -89,7 +89,7 @@ public final class RecoveryPoints {
             throw new EtcdException(
                     Reason.NoRevision, "%s is in the future: check its time zone, or omit the time".formatted(time));
         }
-        Run run = runs.stream().filter(target::canStartFrom).findFirst().orElseThrow(() -> noSnapshot(target));
+        Run run = runs.stream().filter(target::canStartFrom).findFirst().orElseThrow(() -> noSnapshotError(target));
         if (revision != null) {
             return new RecoveryPoint(run, resolveRevision(run, revision));
         }
@@ -122,8 +122,8 @@ public final class RecoveryPoints {
     }
 
     private long resolveLatest(Run run, ChangeSet changes) {
-        if (changes.damage().isPresent() && !haveExpired(run, changes)) {
-            throw RecoveryPoint.damaged(changes.damage().get(), run, changes.lastRevision());
+        if (changes.corruptionMessage().isPresent() && !haveExpired(run, changes)) {
+            throw RecoveryPoint.corruptionError(changes.corruptionMessage().get(), run, changes.lastRevision());
         }
         return changes.lastRevision();
     }
@@ -138,7 +138,7 @@ public final class RecoveryPoints {
                 && runs.stream()
                                 .filter(Run::isVerified)
                                 .map(SnapshotMetadata::of)
-                                .filter(other -> other.history().equals(metadata.history())
+                                .filter(other -> other.historyId().equals(metadata.historyId())
                                         && other.revision() > metadata.revision())
                                 .count()
                         >= 2;
@@ -152,7 +152,7 @@ public final class RecoveryPoints {
         }
         boolean unknown = cutoff.revision < changes.lastRevision()
                 || resolveLatest(run, changes)
-                        < lastSnapshotRevision(SnapshotMetadata.of(run).history());
+                        < lastSnapshotRevision(SnapshotMetadata.of(run).historyId());
         // The time that davit etcd list shows for a snapshot is rounded up to the second.
         if (unknown && time.isAfter(cutoff.lastKnownTime(run).plusSeconds(1))) {
             throw new EtcdException(
@@ -169,7 +169,7 @@ public final class RecoveryPoints {
 
     private long lastSnapshotRevision(String history) {
         return snapshots()
-                .filter(each -> each.history().equals(history))
+                .filter(each -> each.historyId().equals(history))
                 .mapToLong(LatestSnapshot::revision)
                 .max()
                 .orElse(0);
@@ -177,20 +177,20 @@ public final class RecoveryPoints {
 
     /** Returns the snapshots, including the latest even if it is lost. */
     private Stream<LatestSnapshot> snapshots() {
-        return Stream.concat(latest.stream(), runs.stream().map(LatestSnapshot::of));
+        return Stream.concat(latestSnapshots.stream(), runs.stream().map(LatestSnapshot::of));
     }
 
     /** Fails if a later snapshot is unusable, unless the changes reach past it. */
     private void rejectLostSnapshot(Run run, long reached, RecoveryTarget target) {
-        String history = SnapshotMetadata.of(run).history();
+        String history = SnapshotMetadata.of(run).historyId();
         Optional<String> damage = snapshots()
                 .filter(each -> each.started().isAfter(run.started()) && target.includes(each.started()))
-                .filter(each -> !each.history().equals(history) || each.revision() > reached)
+                .filter(each -> !each.historyId().equals(history) || each.revision() > reached)
                 .findFirst()
                 .map(this::describe)
-                .or(() -> latest.isEmpty() ? unreadableManifest() : Optional.empty());
+                .or(() -> latestSnapshots.isEmpty() ? unreadableManifest() : Optional.empty());
         if (damage.isPresent()) {
-            throw RecoveryPoint.damaged(damage.get(), run, reached);
+            throw RecoveryPoint.corruptionError(damage.get(), run, reached);
         }
     }
 
@@ -218,8 +218,8 @@ public final class RecoveryPoints {
         return "snapshot %s of revision %d %s".formatted(snapshot.name(), snapshot.revision(), state);
     }
 
-    private EtcdException noSnapshot(RecoveryTarget target) {
-        String cause = latest.stream()
+    private EtcdException noSnapshotError(RecoveryTarget target) {
+        String cause = latestSnapshots.stream()
                 .findFirst()
                 .filter(last -> runs.stream()
                         .noneMatch(run -> run.isVerified() && run.id().name().equals(last.name())))
@@ -253,7 +253,7 @@ public final class RecoveryPoints {
 
         @Override
         public void read(KeyChange change) {
-            Instant at = change.received();
+            Instant at = change.receivedAt();
             if (pastCutoff || at == null || change.revision() <= revision) {
                 return;
             }

@@ -13,11 +13,16 @@ import tools.jackson.databind.node.ObjectNode;
  * @param endpoint the endpoint of the source member
  * @param version the etcd version
  * @param clusterId the etcd cluster ID
- * @param history the name of the change log that follows the snapshot; a restored etcd starts a new history
+ * @param historyId the name of the change log that follows the snapshot; a restored etcd starts a new history
  * @param reportedHash the hash that etcd reported at the snapshot's revision
  */
 public record SnapshotMetadata(
-        String objectUid, String endpoint, String version, long clusterId, String history, KeyValueHash reportedHash) {
+        String objectUid,
+        String endpoint,
+        String version,
+        long clusterId,
+        String historyId,
+        KeyValueHash reportedHash) {
 
     private static final String ETCD = "etcd";
 
@@ -45,7 +50,7 @@ public record SnapshotMetadata(
                 .put("endpoint", endpoint)
                 .put("version", version)
                 .put("cluster", clusterId)
-                .put("history", history)
+                .put("history", historyId)
                 .put("revision", reportedHash.revision())
                 .put("compactedRevision", reportedHash.compactedRevision())
                 .put("hash", reportedHash.hash());

@@ -20,7 +20,7 @@ import org.junit.jupiter.api.io.TempDir;
 @NeedsEtcd
 class EtcdMaintenanceTest {
 
-    private static final String LARGE = "x".repeat(100_000);
+    private static final String LARGE_VALUE = "x".repeat(100_000);
 
     @TempDir
     private Path folder;
@@ -48,7 +48,7 @@ class EtcdMaintenanceTest {
                 MemberClient member = MemberClient.forEndpoint(etcd.url(), null)) {
             assertThatThrownBy(() -> {
                         for (int i = 0; i < 100; i++) {
-                            etcd.run("put", "key", LARGE);
+                            etcd.run("put", "key", LARGE_VALUE);
                         }
                     })
                     .hasMessageContaining("database space exceeded");

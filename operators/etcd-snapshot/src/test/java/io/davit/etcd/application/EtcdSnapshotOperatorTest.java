@@ -122,7 +122,7 @@ class EtcdSnapshotOperatorTest {
     }
 
     @Test
-    void aRestartKeepsFinishedWorkAndTheThirdCrashFailsIt(
+    void aRestartKeepsFinishedSnapshotsAndFailsTasksThatCrashedThreeTimes(
             TestCluster cluster, KubernetesClient client, @Autowired Operators operators) {
         EtcdSnapshot finished = cluster.awaitReady(cluster.apply(snapshot("finished", etcd.url())));
         cluster.awaitIdle();

@@ -32,11 +32,11 @@ class ChangeLogTest {
     @BeforeEach
     void open() {
         blobStore = new FileBlobStore(folder);
-        Repository repository =
-                Repository.open(blobStore, KeyEncryptionKey.of(KeyEncryptionKey.random()), InstantSource.system());
+        Repository repository = Repository.open(
+                blobStore, KeyEncryptionKey.of(KeyEncryptionKey.generateKeyBytes()), InstantSource.system());
         changeLog = new ChangeLog(repository, "shop/etcd");
         for (long after = 10; after < 10 + SEGMENTS; after++) {
-            assertThat(changeLog.add(segment(after, after + 1))).isTrue();
+            assertThat(changeLog.addSegment(segment(after, after + 1))).isTrue();
         }
     }
 
@@ -65,23 +65,23 @@ class ChangeLogTest {
 
     @Test
     void mergedSegmentsHaveTheSameChanges() throws IOException {
-        changeLog.merge();
+        changeLog.mergeSegments();
 
         assertThat(files()).as("two links and a marker").isEqualTo(3);
         assertThat(revisions(10, Long.MAX_VALUE)).isEqualTo(range(11, 50));
         assertThat(revisions(23, 30)).isEqualTo(range(24, 30));
         assertThat(changeLog.changesAfter(10, Long.MAX_VALUE).leaseTtls()).hasSize(SEGMENTS);
         assertThat(changeLog.lastRevision()).contains(50L);
-        assertThat(changeLog.add(segment(50, 51))).isTrue();
+        assertThat(changeLog.addSegment(segment(50, 51))).isTrue();
         assertThat(revisions(49, Long.MAX_VALUE)).isEqualTo(range(50, 51));
     }
 
     @Test
     void theLogEndsAtAMissingSegmentEvenIfMerged() throws IOException {
-        assertThat(changeLog.add(segment(60, 70))).isTrue();
-        assertThat(changeLog.add(segment(70, 80))).isTrue();
-        assertThat(changeLog.add(segment(80, 81))).isTrue();
-        changeLog.merge();
+        assertThat(changeLog.addSegment(segment(60, 70))).isTrue();
+        assertThat(changeLog.addSegment(segment(70, 80))).isTrue();
+        assertThat(changeLog.addSegment(segment(80, 81))).isTrue();
+        changeLog.mergeSegments();
 
         assertThat(revisions(20, Long.MAX_VALUE)).isEqualTo(range(21, 50));
         assertThat(revisions(60, Long.MAX_VALUE)).isEqualTo(range(61, 81));
@@ -90,23 +90,23 @@ class ChangeLogTest {
     /** An old leader wakes up, and the numbers that would have stopped it are free again. */
     @Test
     void deduplicatesSegmentsRewrittenAfterAMerge() throws IOException {
-        changeLog.merge();
-        assertThat(changeLog.add(segment(20, 33))).isTrue();
-        assertThat(changeLog.add(segment(33, 34))).isTrue();
+        changeLog.mergeSegments();
+        assertThat(changeLog.addSegment(segment(20, 33))).isTrue();
+        assertThat(changeLog.addSegment(segment(33, 34))).isTrue();
 
         assertThat(revisions(10, Long.MAX_VALUE)).isEqualTo(range(11, 50));
         assertThat(revisions(25, Long.MAX_VALUE)).isEqualTo(range(26, 50));
-        changeLog.merge();
+        changeLog.mergeSegments();
         assertThat(revisions(10, Long.MAX_VALUE)).isEqualTo(range(11, 50));
     }
 
     @Test
     void resumesAnInterruptedMerge() throws IOException {
-        changeLog.merge();
+        changeLog.mergeSegments();
         for (long after = 10; after < 20; after++) {
-            changeLog.add(segment(after, after + 1));
+            changeLog.addSegment(segment(after, after + 1));
         }
-        changeLog.merge();
+        changeLog.mergeSegments();
 
         assertThat(files()).as("two links and a marker").isEqualTo(3);
         assertThat(revisions(10, Long.MAX_VALUE)).isEqualTo(range(11, 50));
@@ -117,31 +117,36 @@ class ChangeLogTest {
         blobStore.delete(segment(20));
 
         assertThat(changeLog.changesAfter(10, Long.MAX_VALUE).lastRevision()).isEqualTo(20);
-        assertThat(changeLog.changesAfter(10, Long.MAX_VALUE).damage())
+        assertThat(changeLog.changesAfter(10, Long.MAX_VALUE).corruptionMessage())
                 .contains("the changes of revisions 21 to 21 are missing");
-        assertThat(changeLog.changesAfter(10, 20).damage()).isEmpty();
-        assertThat(changeLog.changesAfter(21, Long.MAX_VALUE).damage()).isEmpty();
+        assertThat(changeLog.changesAfter(10, 20).corruptionMessage()).isEmpty();
+        assertThat(changeLog.changesAfter(21, Long.MAX_VALUE).corruptionMessage())
+                .isEmpty();
     }
 
     @Test
     void detectsAMissingLastSegmentEvenIfMerged() {
         String last = segment(49);
-        changeLog.merge();
+        changeLog.mergeSegments();
         blobStore.delete(last);
 
-        assertThat(changeLog.changesAfter(10, Long.MAX_VALUE).damage())
+        assertThat(changeLog.changesAfter(10, Long.MAX_VALUE).corruptionMessage())
                 .contains("the changes of revisions 50 to 50 are missing");
     }
 
     @Test
-    void reportsACorruptSegmentOnlyIfNeeded() {
+    void reportsACorruptSegmentOnlyWithinTheRequestedRevisions() {
         String file = segment(20);
         blobStore.delete(file);
         blobStore.create(file, new byte[100]);
 
-        assertThat(changeLog.changesAfter(10, Long.MAX_VALUE).damage().orElseThrow())
+        assertThat(changeLog
+                        .changesAfter(10, Long.MAX_VALUE)
+                        .corruptionMessage()
+                        .orElseThrow())
                 .contains("the changes after revision 20 are damaged", file);
-        assertThat(changeLog.changesAfter(21, Long.MAX_VALUE).damage()).isEmpty();
+        assertThat(changeLog.changesAfter(21, Long.MAX_VALUE).corruptionMessage())
+                .isEmpty();
     }
 
     /** The file of the link after a revision, which is larger than the marker of that revision. */
@@ -155,11 +160,11 @@ class ChangeLogTest {
 
     @Test
     void deletesSegmentsThatNoSnapshotNeeds() throws IOException {
-        changeLog.merge();
+        changeLog.mergeSegments();
         for (long after = 50; after < 60; after++) {
-            changeLog.add(segment(after, after + 1));
+            changeLog.addSegment(segment(after, after + 1));
         }
-        changeLog.merge();
+        changeLog.mergeSegments();
         changeLog.deleteBefore(55);
 
         assertThat(revisions(55, Long.MAX_VALUE)).isEqualTo(range(56, 60));

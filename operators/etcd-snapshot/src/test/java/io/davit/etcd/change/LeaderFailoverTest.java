@@ -35,7 +35,7 @@ class LeaderFailoverTest {
     @TempDir
     private Path folder;
 
-    private final Queue<EtcdException> unexpected = new ConcurrentLinkedQueue<>();
+    private final Queue<EtcdException> unexpectedErrors = new ConcurrentLinkedQueue<>();
 
     @Test
     void noChangeIsLostOrDuplicated() throws Exception {
@@ -45,17 +45,17 @@ class LeaderFailoverTest {
                 MemberClient member = MemberClient.forEndpoint(etcd.url(), null);
                 Repository repository = Repository.open(
                         new FileBlobStore(folder.resolve("copies")),
-                        KeyEncryptionKey.of(KeyEncryptionKey.random()),
+                        KeyEncryptionKey.of(KeyEncryptionKey.generateKeyBytes()),
                         InstantSource.system())) {
             EtcdSnapshotRepository snapshotRepository =
                     new EtcdSnapshotRepository(repository, folder.resolve("scratch"), InstantSource.system());
-            Run first = snapshotRepository.take(member, new RunId(SERIES, "first"), "test", action -> {});
+            Run first = snapshotRepository.takeSnapshot(member, new RunId(SERIES, "first"), "test", action -> {});
             ChangeLog changeLog = EtcdSnapshotRepository.changeLog(repository, first);
             long start = SnapshotMetadata.of(first).revision();
 
             for (int leader = 0; leader < Integer.getInteger("davit.etcd.leaders", 8); leader++) {
-                Thread old = lead(member, changeLog, start);
-                Thread successor = lead(member, changeLog, start);
+                Thread old = startLeader(member, changeLog, start);
+                Thread successor = startLeader(member, changeLog, start);
                 for (int i = random.nextInt(6); i >= 0; i--) {
                     etcd.run(random.nextInt(4) == 0 ? "del" : "put", "key" + random.nextInt(5), "value " + i);
                 }
@@ -64,8 +64,8 @@ class LeaderFailoverTest {
                 old.join();
                 successor.join();
             }
-            assertThat(unexpected).isEmpty();
-            Run second = snapshotRepository.take(member, new RunId(SERIES, "second"), "test", action -> {});
+            assertThat(unexpectedErrors).isEmpty();
+            Run second = snapshotRepository.takeSnapshot(member, new RunId(SERIES, "second"), "test", action -> {});
             try (ChangeRecorder last = new ChangeRecorder(
                     member, changeLog, changeLog.lastRevision().orElse(start), INTERVAL)) {
                 while (last.writtenRevision() < SnapshotMetadata.of(second).revision()) {
@@ -85,7 +85,7 @@ class LeaderFailoverTest {
                 MemberClient member = MemberClient.forEndpoint(etcd.url(), null);
                 Repository repository = Repository.open(
                         new FileBlobStore(folder.resolve("copies")),
-                        KeyEncryptionKey.of(KeyEncryptionKey.random()),
+                        KeyEncryptionKey.of(KeyEncryptionKey.generateKeyBytes()),
                         InstantSource.system())) {
             ChangeLog changeLog = new ChangeLog(repository, SERIES);
             etcd.run("put", "last", "words");
@@ -102,7 +102,7 @@ class LeaderFailoverTest {
         }
     }
 
-    private Thread lead(MemberClient member, ChangeLog changeLog, long start) {
+    private Thread startLeader(MemberClient member, ChangeLog changeLog, long start) {
         return Thread.ofVirtual().start(() -> {
             while (!Thread.currentThread().isInterrupted()) {
                 try (ChangeRecorder recorder = new ChangeRecorder(
@@ -114,7 +114,7 @@ class LeaderFailoverTest {
                     return;
                 } catch (EtcdException e) {
                     if (e.reason() != Reason.Overtaken) {
-                        unexpected.add(e);
+                        unexpectedErrors.add(e);
                         return;
                     }
                 }

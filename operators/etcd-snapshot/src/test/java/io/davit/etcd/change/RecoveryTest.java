@@ -54,7 +54,7 @@ class RecoveryTest {
     private static final long SEED = Long.getLong("davit.etcd.seed", 1);
 
     private final Random random = new Random(SEED);
-    private final KeyEncryptionKey key = KeyEncryptionKey.of(KeyEncryptionKey.random());
+    private final KeyEncryptionKey key = KeyEncryptionKey.of(KeyEncryptionKey.generateKeyBytes());
 
     @TempDir
     private Path folder;
@@ -82,7 +82,7 @@ class RecoveryTest {
     }
 
     private Run takeSnapshot(String name) throws IOException {
-        Run run = snapshotRepository(repository).take(member, new RunId(SERIES, name), name, _ -> {});
+        Run run = snapshotRepository(repository).takeSnapshot(member, new RunId(SERIES, name), name, _ -> {});
         repository.recordVerification(run.id(), snapshotRepository(repository).verify(run));
         return run;
     }
@@ -149,7 +149,7 @@ class RecoveryTest {
                 takeSnapshot("second");
                 record(recorder);
                 record(recorder);
-                EtcdSnapshotRepository.changeLog(repository, first).merge();
+                EtcdSnapshotRepository.changeLog(repository, first).mergeSegments();
                 record(recorder);
                 record(recorder);
             }
@@ -228,13 +228,13 @@ class RecoveryTest {
                 }
             }
         }
-        EtcdSnapshotRepository.changeLog(repository, first).merge();
+        EtcdSnapshotRepository.changeLog(repository, first).mergeSegments();
 
         for (int i = 0; i < times.size(); i++) {
             assertThat(revisionAt(times.get(i))).isEqualTo(i + 1);
         }
         assertThat(revisionAt(Instant.now())).isEqualTo(5);
-        assertThat(new RecoveryPoints(repository, SERIES).range(first).time())
+        assertThat(new RecoveryPoints(repository, SERIES).restorableRange(first).time())
                 .isBetween(times.getLast(), Instant.now());
         assertThatThrownBy(() -> revisionAt(before)).hasMessageContaining("no verified snapshot at or before");
         assertThatThrownBy(() -> revisionAt(Instant.now().plusSeconds(3600))).hasMessageContaining("in the future");

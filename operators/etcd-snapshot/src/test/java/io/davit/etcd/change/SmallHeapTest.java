@@ -36,11 +36,12 @@ final class SmallHeapTest {
 
     @Test
     void recordsAndVerifiesMoreChangesThanFitIntoTheHeap(@TempDir Path folder) throws Exception {
-        Files.write(folder.resolve("key"), KeyEncryptionKey.random());
+        Files.write(folder.resolve("key"), KeyEncryptionKey.generateKeyBytes());
         try (EtcdServer etcd = EtcdServer.start(folder)) {
             try (MemberClient member = MemberClient.forEndpoint(etcd.url(), null);
                     Repository repository = repository(folder)) {
-                snapshotRepository(repository, folder).take(member, new RunId(SERIES, "first"), "test", _ -> {});
+                snapshotRepository(repository, folder)
+                        .takeSnapshot(member, new RunId(SERIES, "first"), "test", _ -> {});
             }
             // Three keys in a revision, so that fragments end in the middle of revisions.
             Random random = new Random(1);
@@ -121,9 +122,9 @@ final class SmallHeapTest {
                     }
                 }
                 System.out.println("recorded");
-                changeLog.merge();
+                changeLog.mergeSegments();
                 System.out.println("merged");
-                Run second = snapshotRepository.take(member, new RunId(SERIES, "second"), "test", _ -> {});
+                Run second = snapshotRepository.takeSnapshot(member, new RunId(SERIES, "second"), "test", _ -> {});
                 var result = snapshotRepository.verifyChanges(first, second);
                 System.out.println("passed: " + result.passed() + ", writes: " + result.comparedCount());
             }

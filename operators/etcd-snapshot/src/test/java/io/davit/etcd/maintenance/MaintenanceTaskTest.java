@@ -17,8 +17,8 @@ import org.junit.jupiter.api.io.TempDir;
 @NeedsEtcd
 class MaintenanceTaskTest {
 
-    private static final String LARGE = "x".repeat(100_000);
-    private static final String MEDIUM = "x".repeat(20_000);
+    private static final String LARGE_VALUE = "x".repeat(100_000);
+    private static final String MEDIUM_VALUE = "x".repeat(20_000);
 
     @TempDir
     private Path folder;
@@ -29,7 +29,7 @@ class MaintenanceTaskTest {
                 MemberClient member = MemberClient.forEndpoint(etcd.url(), null)) {
             assertThatThrownBy(() -> {
                         for (int i = 0; i < 100; i++) {
-                            etcd.run("put", "key", LARGE);
+                            etcd.run("put", "key", LARGE_VALUE);
                         }
                     })
                     .hasMessageContaining("database space exceeded");
@@ -48,7 +48,7 @@ class MaintenanceTaskTest {
             etcd.run("put", "key", "written again");
             assertThat(new MaintenanceTask(List.of(member), 1L << 40, true, false, done::add)
                             .run()
-                            .defragmented())
+                            .defragmentedCount())
                     .isZero();
         }
     }
@@ -93,7 +93,7 @@ class MaintenanceTaskTest {
 
     private static boolean tryPut(EtcdServer etcd, String key) throws Exception {
         try {
-            etcd.run("put", key, MEDIUM);
+            etcd.run("put", key, MEDIUM_VALUE);
             return true;
         } catch (IllegalStateException e) {
             assertThat(e).hasMessageContaining("database space exceeded");

@@ -67,12 +67,12 @@ class AuthenticationTest {
                 MemberClient member = MemberClient.forEndpoint(etcd.url(), null, ROOT);
                 Repository repository = Repository.open(
                         new FileBlobStore(folder.resolve("copies")),
-                        KeyEncryptionKey.of(KeyEncryptionKey.random()),
+                        KeyEncryptionKey.of(KeyEncryptionKey.generateKeyBytes()),
                         InstantSource.system())) {
             etcd.run("auth", "enable");
             EtcdSnapshotRepository snapshotRepository =
                     new EtcdSnapshotRepository(repository, folder.resolve("scratch"), InstantSource.system());
-            Run first = snapshotRepository.take(member, new RunId("shop/etcd/main", "first"), "test", _ -> {});
+            Run first = snapshotRepository.takeSnapshot(member, new RunId("shop/etcd/main", "first"), "test", _ -> {});
             try (ChangeRecorder recorder =
                     new ChangeRecorder(member, EtcdSnapshotRepository.changeLog(repository, first), 1)) {
                 Instant expired = Instant.now().plus(TTL).plusSeconds(1);
@@ -93,7 +93,8 @@ class AuthenticationTest {
                             .run()
                             .members())
                     .hasSize(1);
-            Run second = snapshotRepository.take(member, new RunId("shop/etcd/main", "second"), "test", _ -> {});
+            Run second =
+                    snapshotRepository.takeSnapshot(member, new RunId("shop/etcd/main", "second"), "test", _ -> {});
             assertThat(snapshotRepository.verify(second).passed()).isTrue();
             assertThat(EtcdSnapshotRepository.changeLog(repository, first)
                             .changesAfter(1, 2)
@@ -109,7 +110,9 @@ class AuthenticationTest {
                 MemberClient nobody = MemberClient.forEndpoint(etcd.url(), null);
                 MemberClient guest = MemberClient.forEndpoint(etcd.url(), null, new EtcdUser("guest", "welcome"));
                 MemberClient wrong = MemberClient.forEndpoint(etcd.url(), null, new EtcdUser("root", "guessed"))) {
-            assertThat(root.snapshot()).as("before authentication is enabled").hasNext();
+            assertThat(root.streamSnapshot())
+                    .as("before authentication is enabled")
+                    .hasNext();
             etcd.run("auth", "enable");
 
             root.catchUp();

@@ -51,7 +51,8 @@ class EtcdSnapshotRepositoryTest {
         etcd = EtcdServer.start(Files.createDirectory(folder.resolve("lost")));
         member = MemberClient.forEndpoint(etcd.url(), null);
         blobStore = blobStore();
-        repository = Repository.open(blobStore, KeyEncryptionKey.of(KeyEncryptionKey.random()), InstantSource.system());
+        repository = Repository.open(
+                blobStore, KeyEncryptionKey.of(KeyEncryptionKey.generateKeyBytes()), InstantSource.system());
         snapshotRepository = new EtcdSnapshotRepository(repository, folder.resolve("scratch"), InstantSource.system());
     }
 
@@ -68,7 +69,7 @@ class EtcdSnapshotRepositoryTest {
     }
 
     private Run takeSnapshot(String name) throws IOException {
-        return snapshotRepository.take(member, new RunId(SERIES, name), "test", action -> {});
+        return snapshotRepository.takeSnapshot(member, new RunId(SERIES, name), "test", action -> {});
     }
 
     private static void recordUntil(ChangeRecorder recorder, long revision) throws InterruptedException {
@@ -202,7 +203,7 @@ class EtcdSnapshotRepositoryTest {
     }
 
     @Test
-    void neverSkipsAGap() throws Exception {
+    void neverSkipsAGapInTheChangeLog() throws Exception {
         Run first = takeSnapshot("first");
         ChangeLog changeLog = EtcdSnapshotRepository.changeLog(repository, first);
         long start = SnapshotMetadata.of(first).revision();
@@ -248,7 +249,7 @@ class EtcdSnapshotRepositoryTest {
             assertThatThrownBy(() -> recordUntil(recorder, Long.MAX_VALUE))
                     .isInstanceOfSatisfying(
                             EtcdException.class, e -> assertThat(e.reason()).isEqualTo(Reason.WentBack));
-            Run second = snapshotRepository.take(back, new RunId(SERIES, "second"), "test", action -> {});
+            Run second = snapshotRepository.takeSnapshot(back, new RunId(SERIES, "second"), "test", action -> {});
             assertThat(EtcdSnapshotRepository.changeLog(repository, second).lastRevision())
                     .as("nothing of the old one")
                     .isEmpty();
@@ -265,8 +266,8 @@ class EtcdSnapshotRepositoryTest {
                 .isTrue();
         assertThat(EtcdSnapshotRepository.changeLog(repository, second).isClosed())
                 .isFalse();
-        assertThat(SnapshotMetadata.of(takeSnapshot("third")).history())
-                .isEqualTo(SnapshotMetadata.of(second).history());
+        assertThat(SnapshotMetadata.of(takeSnapshot("third")).historyId())
+                .isEqualTo(SnapshotMetadata.of(second).historyId());
     }
 
     @Test

@@ -28,7 +28,7 @@ public record DataMover(
         int parallelism) {
 
     /** The default of the CRDs, and the image that is used if no other is configured. */
-    public static final String BUSYBOX = "docker.io/library/busybox:1.37";
+    public static final String BUSYBOX_IMAGE = "docker.io/library/busybox:1.37";
 
     public static final DataMover DEFAULT = of(null, null, null, null);
 
@@ -46,9 +46,10 @@ public record DataMover(
                 image == null || image.isBlank() ? null : image,
                 Objects.requireNonNullElse(imagePullSecrets, List.of()),
                 new ResourceRequirementsBuilder()
-                        .withRequests(
-                                quantities(Objects.requireNonNullElse(requests, List.of("cpu=10m", "memory=32Mi"))))
-                        .withLimits(quantities(Objects.requireNonNullElse(limits, List.of("cpu=500m", "memory=256Mi"))))
+                        .withRequests(parseQuantities(
+                                Objects.requireNonNullElse(requests, List.of("cpu=10m", "memory=32Mi"))))
+                        .withLimits(parseQuantities(
+                                Objects.requireNonNullElse(limits, List.of("cpu=500m", "memory=256Mi"))))
                         .build(),
                 HelperPodTemplate.parse(null),
                 null,
@@ -64,7 +65,7 @@ public record DataMover(
         return new DataMover(image, imagePullSecrets, resources, template, resticServer, volumes);
     }
 
-    private static Map<String, Quantity> quantities(List<String> pairs) {
+    private static Map<String, Quantity> parseQuantities(List<String> pairs) {
         Map<String, Quantity> quantities = new HashMap<>();
         for (String pair : pairs) {
             int equals = pair.indexOf('=');
@@ -89,6 +90,6 @@ public record DataMover(
      * @param fallback used if neither the resource nor the configuration names an image
      */
     public String imageFor(String requested, String fallback) {
-        return requested.equals(BUSYBOX) ? Objects.requireNonNullElse(image, fallback) : requested;
+        return requested.equals(BUSYBOX_IMAGE) ? Objects.requireNonNullElse(image, fallback) : requested;
     }
 }

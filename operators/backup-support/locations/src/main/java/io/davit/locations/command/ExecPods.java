@@ -190,7 +190,7 @@ public final class ExecPods {
     /**
      * @param container null for the one that kubectl uses: the annotated default container, or else the first
      */
-    public static PodContainer container(Pod pod, @Nullable String container) {
+    public static PodContainer resolveContainer(Pod pod, @Nullable String container) {
         return new PodContainer(
                 pod.getMetadata().getNamespace(),
                 pod.getMetadata().getName(),
@@ -229,15 +229,15 @@ public final class ExecPods {
      * @param user the user to run as if the namespace rejects the pod as specified
      */
     public HelperPod start(Pod desired, @Nullable PodUser user, Duration timeout) {
-        return start(desired, () -> admission(user), true, timeout);
+        return start(desired, () -> newPodAdmission(user), true, timeout);
     }
 
     /** Starts a pod whose node decides where a volume is provisioned, so it never resorts to a node that it does not tolerate. */
     public HelperPod startFirstConsumer(Pod desired, @Nullable PodUser user, Duration timeout) {
-        return start(desired, () -> admission(user), false, timeout);
+        return start(desired, () -> newPodAdmission(user), false, timeout);
     }
 
-    private PodAdmission admission(@Nullable PodUser user) {
+    private PodAdmission newPodAdmission(@Nullable PodUser user) {
         return new PodAdmission(mover.resources(), user, pod -> HelperPodStarter.isUserAssigned(client, pod));
     }
 

@@ -31,7 +31,7 @@ public final class HelperPod implements AutoCloseable {
     }
 
     public PodContainer container() {
-        return ExecPods.container(pod, HelperPodSpecs.CONTAINER);
+        return ExecPods.resolveContainer(pod, HelperPodSpecs.CONTAINER);
     }
 
     public String nodeName() {

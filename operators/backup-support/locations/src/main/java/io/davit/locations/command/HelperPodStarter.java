@@ -64,13 +64,13 @@ final class HelperPodStarter {
         Pod created = create(desired);
         Pod pod = null;
         try {
-            pod = await(created, anyNode);
+            pod = awaitUsable(created, anyNode);
         } finally {
             if (pod == null || !isUsable(pod)) {
                 new HelperPod(client, created).close();
             }
         }
-        PodContainer name = ExecPods.container(created, null);
+        PodContainer name = ExecPods.resolveContainer(created, null);
         if (pod == null || pod.isMarkedForDeletion()) {
             throw new BackupException(Disruptions.REASON, name + " was deleted before it started");
         }
@@ -85,7 +85,8 @@ final class HelperPodStarter {
         // The scheduler can choose another node than one that has died or has rejected the pod.
         boolean nodeFailed = !PodPlacement.toleratesAll(desired.getSpec())
                 && pod.getSpec().getNodeName() != null
-                && (statuses(pod).findAny().isEmpty() || pod.getStatus().getReason() != null);
+                && (containerStatuses(pod).findAny().isEmpty()
+                        || pod.getStatus().getReason() != null);
         throw new BackupException(
                 nodeFailed ? Disruptions.REASON : "PodNotStarted",
                 name + " did not start: " + pendingReason(pod) + imagePullHint(pod));
@@ -116,7 +117,7 @@ final class HelperPodStarter {
     }
 
     /** Waits until the pod is usable or is not expected to become so, and returns its latest state; null if it is gone. */
-    private @Nullable Pod await(Pod created, boolean anyNode) {
+    private @Nullable Pod awaitUsable(Pod created, boolean anyNode) {
         long start = System.nanoTime();
         while (true) {
             try {
@@ -143,12 +144,12 @@ final class HelperPodStarter {
         return !pod.isMarkedForDeletion()
                 && isRunning(pod)
                 && (pod.getSpec().getVolumes().stream().anyMatch(volume -> volume.getPersistentVolumeClaim() != null)
-                        || statuses(pod).allMatch(status -> Boolean.TRUE.equals(status.getReady())));
+                        || containerStatuses(pod).allMatch(status -> Boolean.TRUE.equals(status.getReady())));
     }
 
     static boolean isRunning(Pod pod) {
         return !ExecPods.isTerminated(pod)
-                && statuses(pod)
+                && containerStatuses(pod)
                         .anyMatch(status -> status.getName().equals(HelperPodSpecs.CONTAINER)
                                 && status.getState() != null
                                 && status.getState().getRunning() != null);
@@ -163,12 +164,12 @@ final class HelperPodStarter {
         return waitingStates(pod).anyMatch(state -> STUCK_REASONS.contains(String.valueOf(state.getReason())));
     }
 
-    private static Stream<ContainerStatus> statuses(Pod pod) {
+    private static Stream<ContainerStatus> containerStatuses(Pod pod) {
         return Stream.ofNullable(pod.getStatus()).flatMap(status -> status.getContainerStatuses().stream());
     }
 
     private static Stream<ContainerStateWaiting> waitingStates(Pod pod) {
-        return statuses(pod)
+        return containerStatuses(pod)
                 .flatMap(status -> Optional.ofNullable(status.getState()).map(ContainerState::getWaiting).stream());
     }
 

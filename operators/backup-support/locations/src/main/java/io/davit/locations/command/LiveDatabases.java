@@ -37,7 +37,7 @@ public final class LiveDatabases {
     private final Shell shell;
     private final String timestamp;
     private final ExcludedPaths excluded;
-    private final Optional<String> server;
+    private final Optional<String> serverMarkerFile;
 
     /** @param timestamp a writable path outside the volume */
     LiveDatabases(Shell shell, String timestamp, ExcludedPaths excluded) throws IOException {
@@ -48,12 +48,12 @@ public final class LiveDatabases {
                 ? "ls -d " + SERVER_MARKER_FILES
                 : "find . -maxdepth 3 %s'(' -name PG_VERSION -o -name ibdata1 -o -name WiredTiger ')' -print"
                         .formatted(excluded.pruneExpression());
-        this.server = firstLine("touch %s 2> /dev/null; %s".formatted(timestamp, search));
+        this.serverMarkerFile = firstLine("touch %s 2> /dev/null; %s".formatted(timestamp, search));
     }
 
     /** Returns a file that shows that the volume belongs to a database server. */
-    public Optional<String> server() {
-        return server;
+    public Optional<String> serverMarkerFile() {
+        return serverMarkerFile;
     }
 
     /** Returns a database file that has been written since this object was created. */

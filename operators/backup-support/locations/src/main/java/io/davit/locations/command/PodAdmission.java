@@ -20,7 +20,7 @@ final class PodAdmission {
         ASSIGNED_USER
     }
 
-    private final Set<Change> attempted = EnumSet.noneOf(Change.class);
+    private final Set<Change> attemptedChanges = EnumSet.noneOf(Change.class);
     private final ResourceRequirements resources;
     private final @Nullable PodUser user;
 
@@ -51,17 +51,17 @@ final class PodAdmission {
     Pod nextCandidate(Pod rejected, String message) {
         boolean quota = message.contains("exceeded quota") || message.contains("failed quota");
         boolean limitRange = message.contains(" per Container is ") || message.contains(" per Pod is ");
-        if (quota && message.contains("must specify") && attempted.add(Change.LIMITS)) {
+        if (quota && message.contains("must specify") && attemptedChanges.add(Change.LIMITS)) {
             return withResources(rejected, resources);
         }
-        if (limitRange && attempted.add(Change.NO_RESOURCES)) {
+        if (limitRange && attemptedChanges.add(Change.NO_RESOURCES)) {
             // The LimitRange then applies its own defaults.
             return withResources(rejected, new ResourceRequirements());
         }
-        if (!quota && !limitRange && user != null && attempted.add(Change.NON_ROOT)) {
+        if (!quota && !limitRange && user != null && attemptedChanges.add(Change.NON_ROOT)) {
             return HelperPodSpecs.restricted(rejected, user);
         }
-        if (!quota && !limitRange && attempted.add(Change.ASSIGNED_USER)) {
+        if (!quota && !limitRange && attemptedChanges.add(Change.ASSIGNED_USER)) {
             Pod assigned = HelperPodSpecs.withAssignedUser(rejected);
             if (isUserAssigned.test(assigned)) {
                 return assigned;

@@ -60,7 +60,7 @@ public final class PodPlacement {
 
     public static void addNodeAffinity(PodSpec pod, @Nullable NodeAffinity more) {
         if (more != null) {
-            nodeAffinity(pod)
+            ensureNodeAffinity(pod)
                     .getPreferredDuringSchedulingIgnoredDuringExecution()
                     .addAll(more.getPreferredDuringSchedulingIgnoredDuringExecution());
             Optional.ofNullable(more.getRequiredDuringSchedulingIgnoredDuringExecution())
@@ -70,17 +70,17 @@ public final class PodPlacement {
 
     /** Requires one of the terms. Terms are alternatives, so each is combined with each that the pod has. */
     public static void addRequiredTerms(PodSpec pod, List<NodeSelectorTerm> terms) {
-        NodeSelector existing = nodeAffinity(pod).getRequiredDuringSchedulingIgnoredDuringExecution();
+        NodeSelector existing = ensureNodeAffinity(pod).getRequiredDuringSchedulingIgnoredDuringExecution();
         List<NodeSelectorTerm> combined = existing == null
                 ? terms
                 : existing.getNodeSelectorTerms().stream()
                         .flatMap(one -> terms.stream().map(other -> intersect(one, other)))
                         .toList();
-        nodeAffinity(pod).setRequiredDuringSchedulingIgnoredDuringExecution(new NodeSelector(combined));
+        ensureNodeAffinity(pod).setRequiredDuringSchedulingIgnoredDuringExecution(new NodeSelector(combined));
     }
 
     public static void addPreferredTerm(PodSpec pod, NodeSelectorTerm term) {
-        nodeAffinity(pod)
+        ensureNodeAffinity(pod)
                 .getPreferredDuringSchedulingIgnoredDuringExecution()
                 .add(new PreferredSchedulingTerm(term, MAX_WEIGHT));
     }
@@ -91,7 +91,7 @@ public final class PodPlacement {
     }
 
     /** Returns the pod's affinity, which is added if it has none. */
-    public static Affinity affinity(PodSpec pod) {
+    public static Affinity ensureAffinity(PodSpec pod) {
         if (pod.getAffinity() == null) {
             pod.setAffinity(new Affinity());
         }
@@ -105,10 +105,10 @@ public final class PodPlacement {
                 .build();
     }
 
-    private static NodeAffinity nodeAffinity(PodSpec pod) {
-        if (affinity(pod).getNodeAffinity() == null) {
-            affinity(pod).setNodeAffinity(new NodeAffinity());
+    private static NodeAffinity ensureNodeAffinity(PodSpec pod) {
+        if (ensureAffinity(pod).getNodeAffinity() == null) {
+            ensureAffinity(pod).setNodeAffinity(new NodeAffinity());
         }
-        return affinity(pod).getNodeAffinity();
+        return ensureAffinity(pod).getNodeAffinity();
     }
 }

@@ -122,7 +122,7 @@ public final class Restic {
     public Result backup(ResticSession session, ExcludedPaths excluded, boolean clone, LongConsumer progress)
             throws IOException, UnusableException {
         List<String> arguments = new ArrayList<>(List.of("backup", TreeWalker.ROOT, "--no-scan", "--host=davit"));
-        session.snapshot().ifPresent(previous -> arguments.add("--parent=" + previous));
+        session.snapshotId().ifPresent(previous -> arguments.add("--parent=" + previous));
         arguments.addAll(excluded.excludeOptions(parent + TreeWalker.ROOT));
         if (!runsAsRoot) {
             arguments.add("--exclude=" + parent + TreeWalker.ROOT + "/lost+found");
@@ -140,7 +140,7 @@ public final class Restic {
                 session,
                 List.of(
                         "restore",
-                        session.snapshot().orElseThrow(),
+                        session.snapshotId().orElseThrow(),
                         "--target=" + parent,
                         "--no-lock",
                         "--sparse",

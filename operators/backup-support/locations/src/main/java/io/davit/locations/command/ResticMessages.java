@@ -25,13 +25,13 @@ final class ResticMessages implements Consumer<String> {
     private static final String SIGKILL_EXIT_CODE = "137";
 
     private final String root;
-    private final boolean backup;
+    private final boolean isBackup;
     private final LongConsumer progress;
     private final FileProblems warnings = FileProblems.warnings();
     private final FileProblems errors = FileProblems.errors();
     private String exitCode = "";
     private String lastMessage = "";
-    private @Nullable String unexpected;
+    private @Nullable String unexpectedOutput;
     private boolean summarySeen;
     private boolean errorReported;
     private long bytes;
@@ -40,9 +40,9 @@ final class ResticMessages implements Consumer<String> {
      * @param root the absolute path of the volume
      * @param progress receives the number of bytes done so far
      */
-    ResticMessages(String root, boolean backup, LongConsumer progress) {
+    ResticMessages(String root, boolean isBackup, LongConsumer progress) {
         this.root = root;
-        this.backup = backup;
+        this.isBackup = isBackup;
         this.progress = progress;
     }
 
@@ -56,13 +56,13 @@ final class ResticMessages implements Consumer<String> {
         switch (message.path("message_type").asText()) {
             case "status" ->
                 progress.accept(
-                        message.path(backup ? "bytes_done" : "bytes_restored").asLong()
+                        message.path(isBackup ? "bytes_done" : "bytes_restored").asLong()
                                 + message.path("bytes_skipped").asLong());
             case "summary" -> {
                 summarySeen = true;
                 bytes = Math.max(
                         0,
-                        message.path(backup ? "total_bytes_processed" : "total_bytes")
+                        message.path(isBackup ? "total_bytes_processed" : "total_bytes")
                                 .asLong());
                 progress.accept(bytes);
             }
@@ -81,7 +81,7 @@ final class ResticMessages implements Consumer<String> {
             return JSON.readTree(line);
         } catch (JsonProcessingException e) {
             if (line.contains("\"message_type\":\"error\"")) {
-                unexpected = FileProblems.truncate(line);
+                unexpectedOutput = FileProblems.truncate(line);
             }
             return JSON.missingNode();
         }
@@ -97,7 +97,7 @@ final class ResticMessages implements Consumer<String> {
 
     private void onError(String file, String message) {
         errorReported = true;
-        if (backup) {
+        if (isBackup) {
             onBackupError(file, message);
         } else {
             onRestoreError(file, message);
@@ -114,7 +114,7 @@ final class ResticMessages implements Consumer<String> {
                     message.substring(message.lastIndexOf(':') + 1).strip());
         } else if (!message.matches("(?s)(.*: )?tree \\w+ .*the repository could be damaged.*")) {
             // Without the parent's tree, restic reads the directory again, and the operator checks the result.
-            unexpected = FileProblems.truncate(message);
+            unexpectedOutput = FileProblems.truncate(message);
         }
     }
 
@@ -127,7 +127,7 @@ final class ResticMessages implements Consumer<String> {
         };
         if (message.contains("Get \"https://") || message.contains("unexpected HTTP response (5")) {
             // The connection has failed, not the data.
-            unexpected = FileProblems.truncate(message);
+            unexpectedOutput = FileProblems.truncate(message);
         } else if (warning == null || message.endsWith("no such file or directory")) {
             errors.add(FileProblems.NOT_RESTORED, file, message);
         } else if (!file.equals(".")) {
@@ -140,10 +140,10 @@ final class ResticMessages implements Consumer<String> {
         if (exitCode.equals(SIGKILL_EXIT_CODE)) {
             throw new Restic.UnusableException(Restic.OUT_OF_MEMORY);
         }
-        boolean finished = exitCode.equals("0") || (errorReported && exitCode.equals(backup ? "3" : "1"));
-        if (!summarySeen || !finished || unexpected != null) {
+        boolean finished = exitCode.equals("0") || (errorReported && exitCode.equals(isBackup ? "3" : "1"));
+        if (!summarySeen || !finished || unexpectedOutput != null) {
             throw new Restic.UnusableException("restic failed with exit code %s: %s"
-                    .formatted(exitCode, Objects.requireNonNullElse(unexpected, lastMessage)));
+                    .formatted(exitCode, Objects.requireNonNullElse(unexpectedOutput, lastMessage)));
         }
         errors.requireNone();
         return new Restic.Result(bytes, warnings.messages());

@@ -248,7 +248,7 @@ public final class RunningCommand implements AutoCloseable {
             if (stream == 2) {
                 errors.add(bytes);
             } else if (stream == 3 && bytes.hasRemaining()) {
-                complete(failure(StandardCharsets.UTF_8.decode(bytes).toString()));
+                complete(toException(StandardCharsets.UTF_8.decode(bytes).toString()));
             }
             from.request();
         }
@@ -268,7 +268,7 @@ public final class RunningCommand implements AutoCloseable {
     /**
      * @param status the Status that the API server sends when the command exits
      */
-    private @Nullable IOException failure(String status) {
+    private @Nullable IOException toException(String status) {
         try {
             JsonNode read = JSON.readTree(status);
             String stderr = errors.finish();

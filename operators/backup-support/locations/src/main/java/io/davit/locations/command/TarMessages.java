@@ -50,14 +50,14 @@ final class TarMessages implements RunningCommand.Diagnostics {
         }
     }
 
-    private final boolean backup;
+    private final boolean isBackup;
     private final Map<Warning, FileProblems> problems = new EnumMap<>(Warning.class);
-    private boolean explained;
+    private boolean exitCodeExplained;
     private @Nullable String error;
 
-    /** @param backup whether tar creates an archive */
-    TarMessages(boolean backup) {
-        this.backup = backup;
+    /** @param isBackup whether tar creates an archive */
+    TarMessages(boolean isBackup) {
+        this.isBackup = isBackup;
     }
 
     @Override
@@ -66,24 +66,24 @@ final class TarMessages implements RunningCommand.Diagnostics {
             return true;
         }
         Optional<Warning> warning = Stream.of(Warning.values())
-                .filter(each -> each.appliesToBackup == backup && each.indexIn(line) >= 0)
+                .filter(each -> each.appliesToBackup == isBackup && each.indexIn(line) >= 0)
                 .max(Comparator.comparingInt(each -> each.indexIn(line)))
-                .filter(each -> !backup || line.indexOf(": ", each.indexIn(line) + 1) < 0);
+                .filter(each -> !isBackup || line.indexOf(": ", each.indexIn(line) + 1) < 0);
         // The mount point also belongs to the file system, but without it there is no archive.
         boolean mountPoint = line.startsWith("tar: .: ");
-        if (FILE_SYSTEM_MESSAGES.contains(line) || (!backup && mountPoint && warning.isPresent())) {
-            explained = true;
+        if (FILE_SYSTEM_MESSAGES.contains(line) || (!isBackup && mountPoint && warning.isPresent())) {
+            exitCodeExplained = true;
         } else if (warning.isEmpty() || (mountPoint && warning.get() == Warning.REMOVED)) {
             error = error == null ? line : error;
             return false;
         } else {
-            explained = true;
-            add(warning.get(), line);
+            exitCodeExplained = true;
+            addWarning(warning.get(), line);
         }
         return true;
     }
 
-    private void add(Warning warning, String line) {
+    private void addWarning(Warning warning, String line) {
         String file = warning == Warning.ATTRIBUTES
                 ? line.substring(line.indexOf(" for file '") + " for file '".length())
                         .replaceFirst("': [^']*$", "")
@@ -96,7 +96,7 @@ final class TarMessages implements RunningCommand.Diagnostics {
     @Override
     public synchronized boolean acceptsExitCode(int exitCode) {
         // Higher exit codes indicate signals.
-        return exitCode <= 2 && explained && error == null;
+        return exitCode <= 2 && exitCodeExplained && error == null;
     }
 
     synchronized boolean isPermissionDenied() {

@@ -55,7 +55,7 @@ public final class VolumeFiles implements AutoCloseable {
     }
 
     /** Returns the first owner other than root among the files near the top of the volume. */
-    public Optional<PodUser> owner() throws IOException {
+    public Optional<PodUser> findNonRootOwner() throws IOException {
         String found = run("find . -maxdepth 3 ! -user 0 -exec stat -c %u:%g {} + 2> /dev/null | head -n 1; true");
         if (!found.matches("[0-9]{1,10}:[0-9]{1,10}")) {
             return Optional.empty();
@@ -72,13 +72,13 @@ public final class VolumeFiles implements AutoCloseable {
     }
 
     /** Returns the approximate size of the files; empty if the image has no {@code du}, or it takes too long. */
-    public OptionalLong size() throws IOException {
+    public OptionalLong estimateSize() throws IOException {
         String size = run("timeout 10 du -sk . 2> /dev/null; true").split("\\s", -1)[0];
         return size.matches("[0-9]{1,15}") ? OptionalLong.of(Long.parseLong(size) * 1024) : OptionalLong.empty();
     }
 
     /** {@linkplain ResticTransfer#attempt Attempts} a transfer with restic in this data mover. */
-    public Optional<Restic.Result> transfer(
+    public Optional<Restic.Result> tryResticTransfer(
             ResticTransfer transfer, Supplier<Optional<RepositoryView>> view, ResticTransfer.Operation operation)
             throws IOException {
         try {

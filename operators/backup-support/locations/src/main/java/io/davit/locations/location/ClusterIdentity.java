@@ -58,7 +58,7 @@ public final class ClusterIdentity {
     }
 
     /** Returns the UID of the {@code kube-system} namespace of the cluster with this ID. */
-    public static String uid(String id) {
+    public static String kubeSystemUid(String id) {
         return isRestored(id) ? id.substring(0, id.indexOf(SEPARATOR)) : id;
     }
 
@@ -88,12 +88,12 @@ public final class ClusterIdentity {
                 .map(Namespace::getMetadata)
                 .orElseThrow(() -> new Waiting(
                         "Missing", "the namespace kube-system, which identifies the cluster, does not exist"));
-        long revision = revision(list.getMetadata().getResourceVersion());
-        long gap =
-                revision - revision(lease.map(Lease::getMetadata).orElse(system).getResourceVersion());
+        long revision = parseRevision(list.getMetadata().getResourceVersion());
+        long gap = revision
+                - parseRevision(lease.map(Lease::getMetadata).orElse(system).getResourceVersion());
         String id = lease.map(Lease::getSpec)
                 .map(spec -> spec.getHolderIdentity())
-                .filter(holder -> uid(holder).equals(system.getUid()))
+                .filter(holder -> kubeSystemUid(holder).equals(system.getUid()))
                 .orElse(system.getUid());
 
         boolean rolledBack = revision > 0
@@ -103,7 +103,7 @@ public final class ClusterIdentity {
             String fresh = system.getUid()
                     + SEPARATOR
                     + HexFormat.of().toHexDigits(ThreadLocalRandom.current().nextInt());
-            store(lease, fresh);
+            saveId(lease, fresh);
             LOG.warn(
                     "This cluster may have been restored from a snapshot of cluster {}. Its ID is now {}, and retention ignores earlier backups until they are taken over",
                     id,
@@ -111,15 +111,15 @@ public final class ClusterIdentity {
             return new Origin(fresh, revision);
         }
         if (lease.isEmpty() || gap >= REVISION_BUMP / 10) {
-            renew(lease, id);
+            renewLease(lease, id);
         }
         return new Origin(id, revision);
     }
 
     /** Keeps ordinary writes from adding up to a bump. A failure, as on a full etcd, must not prevent a backup. */
-    private void renew(Optional<Lease> lease, String id) {
+    private void renewLease(Optional<Lease> lease, String id) {
         try {
-            store(lease, id);
+            saveId(lease, id);
         } catch (KubernetesClientException e) {
             if (e.getCode() == 409) {
                 throw e;
@@ -128,7 +128,7 @@ public final class ClusterIdentity {
         }
     }
 
-    private void store(Optional<Lease> before, String id) {
+    private void saveId(Optional<Lease> before, String id) {
         Lease lease = before.map(LeaseBuilder::new)
                 .orElseGet(LeaseBuilder::new)
                 .editOrNewMetadata()
@@ -152,7 +152,7 @@ public final class ClusterIdentity {
     }
 
     /** Returns 0 if the resource version is not a counter. */
-    private static long revision(String resourceVersion) {
+    private static long parseRevision(String resourceVersion) {
         try {
             long revision = Long.parseLong(resourceVersion);
             return revision < TIMESTAMP_THRESHOLD ? revision : 0;

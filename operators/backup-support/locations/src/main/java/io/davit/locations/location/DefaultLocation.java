@@ -31,7 +31,7 @@ public record DefaultLocation(@Nullable Path root, @Nullable Path keyFile) {
     /**
      * Returns the directory of a location. Each namespace has its own, because any user might create a BackupLocation.
      */
-    Path of(String namespace, String path) {
+    Path resolveDirectory(String namespace, String path) {
         Path folder = directory().resolve("namespaces").resolve(namespace);
         try {
             Path relative = Path.of(path);

@@ -46,18 +46,18 @@ final class EncryptionKeys {
         this.events = events;
     }
 
-    KeyEncryptionKey of(BackupLocation location) {
+    KeyEncryptionKey loadKey(BackupLocation location) {
         String namespace = location.getMetadata().getNamespace();
         BackupLocation.Encryption encryption = location.getSpec().encryption();
         if (encryption == null) {
             // A new key could not decrypt the contents of a read-only location.
             return LocationResolver.isReadOnly(location)
-                    ? of(secret(namespace, new LocalObjectReference(DEFAULT_SECRET_NAME)))
+                    ? loadKey(getSecret(namespace, new LocalObjectReference(DEFAULT_SECRET_NAME)))
                     : defaultKey(namespace, location);
         }
         return encryption.kms() != null
-                ? KeyEncryptionKey.ofKms(socket(encryption.kms().endpoint()))
-                : of(secret(namespace, encryption.secretRef()));
+                ? KeyEncryptionKey.ofKms(socketPath(encryption.kms().endpoint()))
+                : loadKey(getSecret(namespace, encryption.secretRef()));
     }
 
     /** Returns the key that the location rotates away from; empty once its Secret has been deleted. */
@@ -66,10 +66,10 @@ final class EncryptionKeys {
                 .map(BackupLocation.Encryption::previousSecretRef)
                 .flatMap(reference ->
                         api.get(Secret.class, location.getMetadata().getNamespace(), reference.getName()))
-                .map(EncryptionKeys::of);
+                .map(EncryptionKeys::loadKey);
     }
 
-    private static Path socket(String endpoint) {
+    private static Path socketPath(String endpoint) {
         if (!endpoint.startsWith(UNIX_SCHEME)) {
             throw new BackupException(
                     "InvalidEndpoint", "spec.encryption.kms.endpoint must be a socket such as unix:///run/kms.sock");
@@ -78,7 +78,7 @@ final class EncryptionKeys {
     }
 
     /** Returns the Secret. A missing one is a retryable failure, because it may not have been created yet. */
-    Secret secret(String namespace, @Nullable LocalObjectReference reference) {
+    Secret getSecret(String namespace, @Nullable LocalObjectReference reference) {
         String name = reference == null ? "" : reference.getName();
         return api.get(Secret.class, namespace, name)
                 .orElseThrow(() -> new Waiting("Missing", "Secret %s/%s does not exist".formatted(namespace, name)));
@@ -88,9 +88,9 @@ final class EncryptionKeys {
      * Reads the key from a Secret. A password's trailing newline is removed, as the CLI does, because passwords from
      * files often have one.
      */
-    private static KeyEncryptionKey of(Secret secret) {
-        Optional<byte[]> key = data(secret, KEY);
-        Optional<byte[]> password = data(secret, PASSWORD);
+    private static KeyEncryptionKey loadKey(Secret secret) {
+        Optional<byte[]> key = decodeValue(secret, KEY);
+        Optional<byte[]> password = decodeValue(secret, PASSWORD);
         if (key.isEmpty() && password.isEmpty()) {
             throw new Waiting("MissingKey", "Secret %s has neither key nor password".formatted(name(secret)));
         }
@@ -103,7 +103,7 @@ final class EncryptionKeys {
         }
     }
 
-    private static Optional<byte[]> data(Secret secret, String key) {
+    private static Optional<byte[]> decodeValue(Secret secret, String key) {
         return Optional.ofNullable(secret.getData()).map(data -> data.get(key)).map(Base64.getDecoder()::decode);
     }
 
@@ -112,17 +112,17 @@ final class EncryptionKeys {
      */
     KeyEncryptionKey defaultKey(String namespace, @Nullable HasMetadata eventTarget) {
         Optional<Secret> secret = api.get(Secret.class, namespace, DEFAULT_SECRET_NAME);
-        return of(secret.orElseGet(() -> generate(namespace, eventTarget)));
+        return loadKey(secret.orElseGet(() -> generateKeySecret(namespace, eventTarget)));
     }
 
-    private Secret generate(String namespace, @Nullable HasMetadata eventTarget) {
+    private Secret generateKeySecret(String namespace, @Nullable HasMetadata eventTarget) {
         Secret secret = new SecretBuilder()
                 .withNewMetadata()
                 .withNamespace(namespace)
                 .withName(DEFAULT_SECRET_NAME)
                 .endMetadata()
                 .withImmutable(true)
-                .addToData(KEY, Base64.getEncoder().encodeToString(KeyEncryptionKey.random()))
+                .addToData(KEY, Base64.getEncoder().encodeToString(KeyEncryptionKey.generateKeyBytes()))
                 .build();
         try {
             Secret created = api.create(secret);
@@ -134,17 +134,17 @@ final class EncryptionKeys {
             return created;
         } catch (KubernetesClientException e) {
             if (e.getCode() == 409) {
-                return secret(namespace, new LocalObjectReference(DEFAULT_SECRET_NAME)); // created concurrently
+                return getSecret(namespace, new LocalObjectReference(DEFAULT_SECRET_NAME)); // created concurrently
             }
             throw e;
         }
     }
 
     /** Reads the key from a file, which is created if missing. */
-    static KeyEncryptionKey of(Path file) {
+    static KeyEncryptionKey loadKey(Path file) {
         try {
             if (!Files.exists(file)) {
-                generate(file);
+                generateKeyFile(file);
                 LOG.warn(SAVE_KEY_MESSAGE.formatted(file));
             }
             return KeyEncryptionKey.of(Files.readAllBytes(file));
@@ -153,12 +153,12 @@ final class EncryptionKeys {
         }
     }
 
-    private static void generate(Path file) throws IOException {
+    private static void generateKeyFile(Path file) throws IOException {
         Path folder = file.toAbsolutePath().getParent();
         Files.createDirectories(folder);
         Path temporary = Files.createTempFile(folder, "key", "", PortableFiles.ownerOnlyFile(file));
         try {
-            Files.write(temporary, KeyEncryptionKey.random());
+            Files.write(temporary, KeyEncryptionKey.generateKeyBytes());
             Files.createLink(file, temporary);
         } catch (FileAlreadyExistsException e) {
             LOG.debug("{} was created concurrently", file);

@@ -63,13 +63,14 @@ public final class LocationResolver {
     /** Checks that the location can be opened and, unless it is read-only, written, and checks it for corruption.
      * Carries out a key rotation. */
     public BackupLocation.Status check(BackupLocation location) {
-        try (Repository repository = open(location, blobStore(location))) {
+        try (Repository repository = open(location, openBlobStore(location))) {
             boolean writable = !repository.isReadOnly();
-            boolean deletesDenied = writable && !repository.probe();
+            boolean deletesDenied = writable && !repository.probeWriteAccess();
             if (writable) {
-                keys.previousKey(location).ifPresent(previous -> repository.rotateKey(previous, keys.of(location)));
+                keys.previousKey(location)
+                        .ifPresent(previous -> repository.rotateKey(previous, keys.loadKey(location)));
             }
-            List<RepositoryException> problems = repository.problems();
+            List<RepositoryException> problems = repository.findCorruption();
             if (!problems.isEmpty()) {
                 if (writable) {
                     repository.invalidateDamagedRuns();
@@ -96,11 +97,11 @@ public final class LocationResolver {
     public Repository open(String path, @Nullable LocalObjectReference reference) {
         if (reference != null) {
             BackupLocation location = find(path, reference);
-            return open(location, blobStore(location));
+            return open(location, openBlobStore(location));
         }
         Path defaultDirectory = defaultLocation.defaultDirectory();
         Path keyFile = defaultLocation.keyFile();
-        KeyEncryptionKey key = keyFile == null ? keys.defaultKey(namespace, null) : EncryptionKeys.of(keyFile);
+        KeyEncryptionKey key = keyFile == null ? keys.defaultKey(namespace, null) : EncryptionKeys.loadKey(keyFile);
         return Repository.open(directories.apply(defaultDirectory), key, clock).forCluster(identity::identify);
     }
 
@@ -108,8 +109,8 @@ public final class LocationResolver {
      * Returns a Secret that a location references. A missing one is a retryable failure, because it may not have been
      * created yet.
      */
-    public Secret secret(BackupLocation location, LocalObjectReference reference) {
-        return keys.secret(location.getMetadata().getNamespace(), reference);
+    public Secret getSecret(BackupLocation location, LocalObjectReference reference) {
+        return keys.getSecret(location.getMetadata().getNamespace(), reference);
     }
 
     static boolean isReadOnly(BackupLocation location) {
@@ -118,7 +119,7 @@ public final class LocationResolver {
 
     private Repository open(BackupLocation location, BlobStore blobStore) {
         try {
-            return open(location, blobStore, keys.of(location));
+            return open(location, blobStore, keys.loadKey(location));
         } catch (RepositoryException e) {
             if (e.reason() != RepositoryException.Reason.WrongKey) {
                 throw e;
@@ -137,13 +138,13 @@ public final class LocationResolver {
                 .forCluster(identity::identify);
     }
 
-    private BlobStore blobStore(BackupLocation location) {
+    private BlobStore openBlobStore(BackupLocation location) {
         BackupLocation.Spec spec = location.getSpec();
         if (spec.directory() != null) {
-            return directories.apply(defaultLocation.of(
+            return directories.apply(defaultLocation.resolveDirectory(
                     location.getMetadata().getNamespace(), spec.directory().path()));
         }
-        return new ObjectStores(reference -> secret(location, reference), System.getenv())
+        return new ObjectStores(reference -> getSecret(location, reference), System.getenv())
                 .open(spec)
                 .orElseThrow(() -> new BackupException(
                         "NoCopies",

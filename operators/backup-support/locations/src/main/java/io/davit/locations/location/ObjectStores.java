@@ -52,15 +52,15 @@ final class ObjectStores {
     Optional<BlobStore> open(BackupLocation.Spec spec) {
         try {
             return Optional.ofNullable(spec.s3())
-                    .map(this::s3)
-                    .or(() -> Optional.ofNullable(spec.azure()).map(this::azure))
-                    .or(() -> Optional.ofNullable(spec.gcs()).map(this::gcs));
+                    .map(this::openS3)
+                    .or(() -> Optional.ofNullable(spec.azure()).map(this::openAzure))
+                    .or(() -> Optional.ofNullable(spec.gcs()).map(this::openGcs));
         } catch (IllegalArgumentException e) {
             throw new BackupException("InvalidLocation", String.valueOf(e.getMessage()));
         }
     }
 
-    private BlobStore s3(BackupLocation.S3 settings) {
+    private BlobStore openS3(BackupLocation.S3 settings) {
         Optional<S3Bucket.Credentials> credentials = Optional.ofNullable(settings.secretRef())
                 .map(secrets)
                 .map(secret -> new S3Bucket.Credentials(
@@ -71,7 +71,7 @@ final class ObjectStores {
         S3Bucket bucket = new S3Bucket(
                 settings.bucket(),
                 Objects.requireNonNullElse(settings.prefix(), ""),
-                endpoint("s3", settings.endpoint(), "https://s3.example.com"),
+                parseEndpoint("s3", settings.endpoint(), "https://s3.example.com"),
                 Objects.requireNonNullElseGet(settings.region(), defaults::region),
                 credentials,
                 Optional.ofNullable(settings.caBundle())
@@ -106,12 +106,12 @@ final class ObjectStores {
         }
     }
 
-    private BlobStore azure(BackupLocation.Azure settings) {
+    private BlobStore openAzure(BackupLocation.Azure settings) {
         return new AzureBlobStore(new AzureContainer(
                 settings.account(),
                 settings.container(),
                 Objects.requireNonNullElse(settings.prefix(), ""),
-                endpoint("azure", settings.endpoint(), "https://example.blob.core.windows.net"),
+                parseEndpoint("azure", settings.endpoint(), "https://example.blob.core.windows.net"),
                 settings.secretRef() == null
                         ? ambientAzureCredentials()
                         : azureCredentials(secrets.apply(settings.secretRef())),
@@ -143,11 +143,11 @@ final class ObjectStores {
                                 .formatted(Resources.name(secret))));
     }
 
-    private BlobStore gcs(BackupLocation.Gcs settings) {
+    private BlobStore openGcs(BackupLocation.Gcs settings) {
         return new GcsBlobStore(new GcsBucket(
                 settings.bucket(),
                 Objects.requireNonNullElse(settings.prefix(), ""),
-                endpoint("gcs", settings.endpoint(), "https://storage.googleapis.com"),
+                parseEndpoint("gcs", settings.endpoint(), "https://storage.googleapis.com"),
                 settings.secretRef() == null
                         ? GcsCredentials.of(environment)
                         : new GcsCredentials.ServiceAccountKey(
@@ -161,7 +161,7 @@ final class ObjectStores {
                 : Optional.empty();
     }
 
-    private static Optional<URI> endpoint(String store, @Nullable String text, String example) {
+    private static Optional<URI> parseEndpoint(String store, @Nullable String text, String example) {
         if (text == null) {
             return Optional.empty();
         }

@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param cluster its ID
  */
-public record RunOwnership(String cluster, List<Run> owned, List<Run> foreign) {
+public record RunOwnership(String cluster, List<Run> ownedRuns, List<Run> foreignRuns) {
 
     /** The placeholder for runs that record no cluster. */
     private static final String UNKNOWN_CLUSTER = "unknown";
@@ -39,11 +39,11 @@ public record RunOwnership(String cluster, List<Run> owned, List<Run> foreign) {
     }
 
     /** Returns the notice for the schedule's owner. */
-    public Notice notice() {
+    public Notice foreignRunsNotice() {
         return new Notice(
                 cluster,
-                foreign.size(),
-                foreign.stream()
+                foreignRuns.size(),
+                foreignRuns.stream()
                         .map(RunOwnership::clusterOf)
                         .distinct()
                         .sorted()
@@ -56,7 +56,7 @@ public record RunOwnership(String cluster, List<Run> owned, List<Run> foreign) {
         /** The notice for a location without runs of other clusters. */
         public static final Notice NONE = new Notice("", 0, List.of());
 
-        public Optional<Condition> condition() {
+        public Optional<Condition> toCondition() {
             if (runs == 0) {
                 return Optional.empty();
             }

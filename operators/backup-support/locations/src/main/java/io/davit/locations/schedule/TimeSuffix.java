@@ -15,7 +15,7 @@ public final class TimeSuffix {
 
     private TimeSuffix() {}
 
-    public static String of(Instant time) {
+    public static String format(Instant time) {
         return FORMAT.format(time);
     }
 }

@@ -44,7 +44,7 @@ class LiveDatabasesTest {
                         StandardCharsets.UTF_8),
                 temp.resolve("started").toString(),
                 new ExcludedPaths(List.of("*/cache", "*notes")));
-        assertThat(databases.server()).contains("./pg/PG_VERSION");
+        assertThat(databases.serverMarkerFile()).contains("./pg/PG_VERSION");
         assertThat(databases.findModified()).isEmpty();
 
         Files.writeString(volume.resolve(written), "more", StandardOpenOption.CREATE, StandardOpenOption.APPEND);

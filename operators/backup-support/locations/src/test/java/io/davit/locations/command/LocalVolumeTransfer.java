@@ -38,7 +38,7 @@ final class LocalVolumeTransfer {
 
     private static void backUp(Repository repository, RunId id, String directory)
             throws IOException, InterruptedException {
-        try (RunWriter run = repository.begin(id)) {
+        try (RunWriter run = repository.beginRun(id)) {
             Process tar = start(Tar.GNU.createCommand(directory));
             run.add("volumes/shop/data", tar.getInputStream());
             await(tar);

@@ -106,7 +106,7 @@ class ResticTest {
     @Test
     void anUnreadableFileFailsTheBackup() throws Exception {
         sh("from", "chmod 777 ../..; mkdir -m 700 lost+found; install -m 600 /dev/null secret");
-        try (RunWriter run = repository.begin(new RunId(SERIES, "first"))) {
+        try (RunWriter run = repository.beginRun(new RunId(SERIES, "first"))) {
             assertThatThrownBy(() -> new ResticTransfer(mover)
                             .attempt(
                                     restic("from", false),
@@ -178,7 +178,7 @@ class ResticTest {
     }
 
     @Test
-    void allProgramsExcludeTheSamePaths() throws Exception {
+    void resticTarAndFindExcludeTheSamePaths() throws Exception {
         sh(
                 "from",
                 "mkdir -p cache logs/old app/cache; touch cache/a logs/a.gz logs/old/b.gz app/cache/c \"it's \\$HOME\"");
@@ -194,7 +194,7 @@ class ResticTest {
     }
 
     private Run backUp(String name, String directory, ExcludedPaths excluded) throws IOException {
-        try (RunWriter writer = repository.begin(new RunId(SERIES, name))) {
+        try (RunWriter writer = repository.beginRun(new RunId(SERIES, name))) {
             VolumeWriter volume = writer.beginVolume("shop/data").orElseThrow();
             volume.finish(transfer(
                             restic(directory, true),

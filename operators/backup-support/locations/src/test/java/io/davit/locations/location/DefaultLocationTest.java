@@ -16,14 +16,14 @@ class DefaultLocationTest {
     @Test
     void givesEachNamespaceADirectory() {
         assertThat(LOCATION.defaultDirectory()).isEqualTo(Path.of("/backups/own"));
-        assertThat(LOCATION.of("a", "own")).isEqualTo(Path.of("/backups/namespaces/a/own"));
-        assertThat(LOCATION.of("a", "x/y..z")).isEqualTo(Path.of("/backups/namespaces/a/x/y..z"));
+        assertThat(LOCATION.resolveDirectory("a", "own")).isEqualTo(Path.of("/backups/namespaces/a/own"));
+        assertThat(LOCATION.resolveDirectory("a", "x/y..z")).isEqualTo(Path.of("/backups/namespaces/a/x/y..z"));
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"", " ", "/etc", "..", "../b/x", "x/../../b", "x/..", ".", "x\0"})
     void rejectsPathTraversal(String path) {
-        assertThatThrownBy(() -> LOCATION.of("a", path))
+        assertThatThrownBy(() -> LOCATION.resolveDirectory("a", path))
                 .isInstanceOf(BackupException.class)
                 .hasMessageContaining("spec.directory.path");
     }

@@ -20,7 +20,7 @@ class ObjectStoresRegionTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"eu-north-1", "us-east-1"})
-    void usesTheRegionOfTheEnvironmentOrThatOfEarlierReleases(String region) throws IOException {
+    void usesTheRegionOfTheEnvironmentAndFallsBackToUsEast1(String region) throws IOException {
         HttpServer server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
         server.createContext("/", exchange -> {
             boolean accepted = String.valueOf(exchange.getRequestHeaders().getFirst("Authorization"))

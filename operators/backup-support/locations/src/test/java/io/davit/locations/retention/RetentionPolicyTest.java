@@ -108,14 +108,14 @@ class RetentionPolicyTest {
     }
 
     @Test
-    void keepsAllWithoutRules() {
+    void keepsAllRunsWithoutRules() {
         assertThat(new RetentionPolicy(null, null, ZoneOffset.UTC)
                         .expiredRuns(List.of(run("2020-01-01T00:00"), run("2026-01-01T00:00")), NOW))
                 .isEmpty();
     }
 
     @Test
-    void keepsOneForEachPeriod() {
+    void keepsOneRunPerPeriod() {
         List<Run> daily = IntStream.range(0, 800)
                 .mapToObj(day -> run(NOW.minus(Duration.ofDays(799L - day)), true))
                 .toList();
@@ -136,7 +136,7 @@ class RetentionPolicyTest {
 
     /** Whatever the rules are, and however often they are applied while runs come and fail. */
     @Test
-    void neverDeletesTheLastGoodRunNorMoreThanItMust() {
+    void randomRulesKeepTheLastGoodRunAndDeleteOnlyExpiredRuns() {
         for (long seed = 0; seed < 50; seed++) {
             Random random = new Random(seed);
             RetentionPolicy rules = new RetentionPolicy(

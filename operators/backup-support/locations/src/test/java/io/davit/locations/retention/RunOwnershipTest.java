@@ -32,7 +32,7 @@ class RunOwnershipTest {
     }
 
     private static List<String> ownedRuns(@Nullable Takeover takeover) {
-        return ownershipInClusterA(takeover).owned().stream()
+        return ownershipInClusterA(takeover).ownedRuns().stream()
                 .map(run -> run.id().name())
                 .toList();
     }
@@ -40,7 +40,11 @@ class RunOwnershipTest {
     @Test
     void ownsARunWithoutAClusterIdOnlyIfItsObjectExists() {
         assertThat(ownedRuns(null)).containsExactly("of-a", "old-with-object");
-        assertThat(ownershipInClusterA(null).notice().condition().orElseThrow().getMessage())
+        assertThat(ownershipInClusterA(null)
+                        .foreignRunsNotice()
+                        .toCondition()
+                        .orElseThrow()
+                        .getMessage())
                 .contains("(3)", "{by: a, from: [b, c, unknown]}");
     }
 
@@ -58,7 +62,7 @@ class RunOwnershipTest {
     @Test
     void aClusterRestoredFromASnapshotOwnsNoRunsOfTheOriginal() {
         assertThat(RunOwnership.of(RUNS, "a.0123abcd", new Takeover("a", List.of("b")), _ -> true)
-                        .owned())
+                        .ownedRuns())
                 .isEmpty();
     }
 }

@@ -53,8 +53,8 @@ public final class AzureBlobStore implements BlobStore {
     /** @param attempts the maximum number of attempts per request, with backoff between them */
     AzureBlobStore(AzureContainer container, int attempts) {
         this.container = container;
-        this.folder = Prefixes.folder(container.prefix());
-        this.client = AzureClients.of(container, attempts);
+        this.folder = Prefixes.toFolder(container.prefix());
+        this.client = AzureClients.create(container, attempts);
     }
 
     @Override
@@ -105,7 +105,7 @@ public final class AzureBlobStore implements BlobStore {
     public void delete(String name) {
         execute("delete", name, () -> {
             try {
-                blob(name).deleteWithResponse(DeleteSnapshotsOptionType.INCLUDE, null, null, Context.NONE);
+                blobClient(name).deleteWithResponse(DeleteSnapshotsOptionType.INCLUDE, null, null, Context.NONE);
                 return true;
             } catch (BlobStorageException e) {
                 if (BlobErrorCode.BLOB_NOT_FOUND.equals(e.getErrorCode())) {
@@ -126,7 +126,7 @@ public final class AzureBlobStore implements BlobStore {
         return container.toString();
     }
 
-    private BlobClient blob(String name) {
+    private BlobClient blobClient(String name) {
         return client.getBlobClient(folder + name);
     }
 
@@ -141,7 +141,7 @@ public final class AzureBlobStore implements BlobStore {
                 .setContentMd5(BlobContent.of(content).md5())
                 .setRequestConditions(new BlobRequestConditions().setIfNoneMatch("*"));
         try {
-            blob(name).getBlockBlobClient().uploadWithResponse(options, null, Context.NONE);
+            blobClient(name).getBlockBlobClient().uploadWithResponse(options, null, Context.NONE);
             return true;
         } catch (BlobStorageException e) {
             if (BlobErrorCode.BLOB_ALREADY_EXISTS.equals(e.getErrorCode())
@@ -153,7 +153,7 @@ public final class AzureBlobStore implements BlobStore {
     }
 
     private byte[] download(String name, @Nullable BlobRange range, ByteArrayOutputStream content) {
-        blob(name).downloadStreamWithResponse(content, range, null, null, false, null, Context.NONE);
+        blobClient(name).downloadStreamWithResponse(content, range, null, null, false, null, Context.NONE);
         return content.toByteArray();
     }
 
@@ -161,12 +161,12 @@ public final class AzureBlobStore implements BlobStore {
         try {
             return request.get();
         } catch (RuntimeException e) {
-            throw failure(new ObjectStoreErrors(toString(), verb, name), e);
+            throw translateException(new ObjectStoreErrors(toString(), verb, name), e);
         }
     }
 
     /** The SDK's exception is not kept as the cause, because it may quote a URL with a SAS token. */
-    private RepositoryException failure(ObjectStoreErrors errors, RuntimeException thrown) {
+    private RepositoryException translateException(ObjectStoreErrors errors, RuntimeException thrown) {
         Optional<MsalServiceException> entraId = findCause(thrown, MsalServiceException.class);
         if (entraId.isPresent()) {
             String message = String.valueOf(entraId.get().getMessage());

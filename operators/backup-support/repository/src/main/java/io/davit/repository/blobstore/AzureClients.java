@@ -29,15 +29,15 @@ final class AzureClients {
     private static final Duration MAX_BACKOFF = Duration.ofSeconds(2);
 
     /** Shared, because the SDK cannot close a client. One with a CA bundle ends when it is garbage collected. */
-    private static final HttpClient DEFAULT_HTTP_CLIENT = http(java.net.http.HttpClient.newBuilder());
+    private static final HttpClient DEFAULT_HTTP_CLIENT = httpClient(java.net.http.HttpClient.newBuilder());
 
     private AzureClients() {}
 
-    static BlobContainerClient of(AzureContainer container, int attempts) {
+    static BlobContainerClient create(AzureContainer container, int attempts) {
         HttpClient http = container
                 .caBundle()
                 .map(bundle ->
-                        http(java.net.http.HttpClient.newBuilder().sslContext(CaBundles.withSystemRoots(bundle))))
+                        httpClient(java.net.http.HttpClient.newBuilder().sslContext(CaBundles.withSystemRoots(bundle))))
                 .orElse(DEFAULT_HTTP_CLIENT);
         BlobContainerClientBuilder builder = new BlobContainerClientBuilder()
                 .endpoint(container.url().toString())
@@ -75,7 +75,7 @@ final class AzureClients {
                 .retryOptions(new RetryOptions(new ExponentialBackoffOptions().setMaxRetries(0)));
     }
 
-    private static HttpClient http(java.net.http.HttpClient.Builder jdk) {
+    private static HttpClient httpClient(java.net.http.HttpClient.Builder jdk) {
         return new JdkHttpClientBuilder(EnvironmentProxy.SYSTEM.configure(jdk))
                 .connectionTimeout(Requests.CONNECT_TIMEOUT)
                 .writeTimeout(Requests.READ_TIMEOUT)

@@ -17,7 +17,7 @@ final class CaBundles {
 
     private CaBundles() {}
 
-    static List<X509Certificate> certificates(String bundle) {
+    static List<X509Certificate> parseCertificates(String bundle) {
         try {
             return Pem.certificates(bundle.getBytes(StandardCharsets.US_ASCII));
         } catch (GeneralSecurityException e) {
@@ -27,7 +27,7 @@ final class CaBundles {
 
     /** Returns a context that also trusts the JVM's CAs, which a public identity provider needs. */
     static SSLContext withSystemRoots(String bundle) {
-        List<X509Certificate> trusted = new ArrayList<>(certificates(bundle));
+        List<X509Certificate> trusted = new ArrayList<>(parseCertificates(bundle));
         try {
             TrustManagerFactory system = TrustManagerFactory.getInstance(TrustManagerFactory.getDefaultAlgorithm());
             system.init((KeyStore) null);

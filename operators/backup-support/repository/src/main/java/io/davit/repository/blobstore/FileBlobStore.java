@@ -71,12 +71,12 @@ public final class FileBlobStore implements BlobStore {
             try {
                 write(unfinished, content);
                 deleteStaleTempFiles(unfinished);
-                return publish(unfinished, target);
+                return linkIfAbsent(unfinished, target);
             } finally {
                 Files.deleteIfExists(unfinished);
             }
         } catch (IOException e) {
-            throw failure("write", target, e);
+            throw translateException("write", target, e);
         }
     }
 
@@ -86,7 +86,7 @@ public final class FileBlobStore implements BlobStore {
         try {
             return Files.readAllBytes(file);
         } catch (IOException e) {
-            throw failure("read", file, e);
+            throw translateException("read", file, e);
         }
     }
 
@@ -105,7 +105,7 @@ public final class FileBlobStore implements BlobStore {
             }
             return content;
         } catch (IOException e) {
-            throw failure("read", file, e);
+            throw translateException("read", file, e);
         }
     }
 
@@ -120,7 +120,7 @@ public final class FileBlobStore implements BlobStore {
                     length,
                     Channels.newInputStream(FileChannel.open(file).position(from)));
         } catch (IOException e) {
-            throw failure("read", file, e);
+            throw translateException("read", file, e);
         }
     }
 
@@ -156,7 +156,7 @@ public final class FileBlobStore implements BlobStore {
                 }
             });
         } catch (IOException e) {
-            throw failure("list", folder, e);
+            throw translateException("list", folder, e);
         }
         files.sort(Comparator.comparing(BlobInfo::name));
         return files;
@@ -170,7 +170,7 @@ public final class FileBlobStore implements BlobStore {
                 sync(file.getParent());
             }
         } catch (IOException e) {
-            throw failure("delete", file, e);
+            throw translateException("delete", file, e);
         }
     }
 
@@ -219,17 +219,17 @@ public final class FileBlobStore implements BlobStore {
      * Publishes a file with a hard link, which unlike a rename never replaces an existing file. If a response is lost,
      * NFS retries the request and finds the link that it has already created.
      */
-    static boolean publish(Path unfinished, Path target) throws IOException {
+    static boolean linkIfAbsent(Path tempFile, Path target) throws IOException {
         try {
-            Files.createLink(target, unfinished);
+            Files.createLink(target, tempFile);
         } catch (FileAlreadyExistsException e) {
-            if (!Files.isSameFile(target, unfinished)) {
+            if (!Files.isSameFile(target, tempFile)) {
                 return false;
             }
         } catch (UnsupportedOperationException | FileSystemException withoutLinks) {
             if (Files.notExists(target)) {
-                Files.move(unfinished, target, StandardCopyOption.ATOMIC_MOVE);
-            } else if (!Files.isSameFile(target, unfinished)) {
+                Files.move(tempFile, target, StandardCopyOption.ATOMIC_MOVE);
+            } else if (!Files.isSameFile(target, tempFile)) {
                 return false;
             }
         }
@@ -270,7 +270,7 @@ public final class FileBlobStore implements BlobStore {
         return root.relativize(file).toString().replace('\\', '/');
     }
 
-    static RepositoryException failure(String verb, Path file, IOException cause) {
+    static RepositoryException translateException(String verb, Path file, IOException cause) {
         String reason = cause instanceof FileSystemException other && other.getReason() != null
                 ? other.getReason()
                 : String.valueOf(cause.getMessage());

@@ -47,8 +47,8 @@ public final class GcsBlobStore implements BlobStore {
     /** @param attempts the maximum number of attempts per request, with backoff between them */
     GcsBlobStore(GcsBucket bucket, HttpTransport transport, int attempts) {
         this.bucket = bucket;
-        this.folder = Prefixes.folder(bucket.prefix());
-        this.objects = GcsClients.of(bucket, transport, attempts).objects();
+        this.folder = Prefixes.toFolder(bucket.prefix());
+        this.objects = GcsClients.create(bucket, transport, attempts).objects();
     }
 
     @Override
@@ -152,7 +152,7 @@ public final class GcsBlobStore implements BlobStore {
                 .setName(folder + name)
                 .setMd5Hash(Base64.getEncoder().encodeToString(content.md5()));
         Storage.Objects.Insert insert =
-                objects.insert(bucket.name(), metadata, media(content)).setIfGenerationMatch(0L);
+                objects.insert(bucket.name(), metadata, toMediaContent(content)).setIfGenerationMatch(0L);
         insert.setDisableGZipContent(true);
         insert.getMediaHttpUploader().setDirectUploadEnabled(true);
         try {
@@ -166,7 +166,7 @@ public final class GcsBlobStore implements BlobStore {
         }
     }
 
-    private static AbstractInputStreamContent media(BlobContent content) {
+    private static AbstractInputStreamContent toMediaContent(BlobContent content) {
         return new AbstractInputStreamContent("application/octet-stream") {
             @Override
             public InputStream getInputStream() {
@@ -211,7 +211,7 @@ public final class GcsBlobStore implements BlobStore {
         Optional<HttpResponseException> response = findCause(thrown, HttpResponseException.class);
         if (response.isPresent()) {
             // Only OAuth's fields are shown, because the user may have chosen the server.
-            JsonNode body = body(response.get());
+            JsonNode body = parseBody(response.get());
             int status = response.get().getStatusCode();
             String detail = "the token endpoint responded with %d %s %s"
                     .formatted(status, text(body.path("error")), text(body.path("error_description")))
@@ -246,7 +246,7 @@ public final class GcsBlobStore implements BlobStore {
                 : "";
     }
 
-    private static JsonNode body(HttpResponseException response) {
+    private static JsonNode parseBody(HttpResponseException response) {
         try {
             return Json.parse(String.valueOf(response.getContent()));
         } catch (RuntimeException notJson) {

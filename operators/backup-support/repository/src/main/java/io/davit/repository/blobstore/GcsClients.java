@@ -46,7 +46,7 @@ final class GcsClients {
         return transportBuilder(bucket).build();
     }
 
-    static Storage of(GcsBucket bucket, HttpTransport transport, int attempts) {
+    static Storage create(GcsBucket bucket, HttpTransport transport, int attempts) {
         GoogleCredentials credentials = switch (bucket.credentials()) {
             case ServiceAccountKey(String json) ->
                 serviceAccount(

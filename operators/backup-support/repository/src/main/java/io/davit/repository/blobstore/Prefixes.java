@@ -9,7 +9,7 @@ public final class Prefixes {
     private Prefixes() {}
 
     /** Returns a location's prefix as a folder, without leading and repeated slashes, which servers handle inconsistently. */
-    static String folder(String prefix) {
+    static String toFolder(String prefix) {
         return (prefix + "/").replaceAll("/+", "/").replaceFirst("^/", "");
     }
 }

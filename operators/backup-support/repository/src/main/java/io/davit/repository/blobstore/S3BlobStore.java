@@ -85,7 +85,7 @@ public final class S3BlobStore implements BlobStore {
         this.bucket = bucket;
         this.upload = upload;
         this.maxAttempts = maxAttempts;
-        this.client = client(bucket, maxAttempts);
+        this.client = buildClient(bucket, maxAttempts);
     }
 
     @Override
@@ -99,11 +99,12 @@ public final class S3BlobStore implements BlobStore {
             if (conditionalWrites != ConditionalWrites.SUPPORTED && exists(name)) {
                 return content.isStoredAs(this, name);
             }
-            if (!put(name, content)) {
+            if (!putIfAbsent(name, content)) {
                 return content.isStoredAs(this, name);
             }
             if (conditionalWrites == ConditionalWrites.UNKNOWN) {
-                conditionalWrites = put(name, content) ? ConditionalWrites.UNSUPPORTED : ConditionalWrites.SUPPORTED;
+                conditionalWrites =
+                        putIfAbsent(name, content) ? ConditionalWrites.UNSUPPORTED : ConditionalWrites.SUPPORTED;
             }
             return true;
         });
@@ -114,7 +115,7 @@ public final class S3BlobStore implements BlobStore {
         return execute(
                 "read",
                 name,
-                () -> client.getObjectAsBytes(get -> get.bucket(bucket.name()).key(key(name)))
+                () -> client.getObjectAsBytes(get -> get.bucket(bucket.name()).key(objectKey(name)))
                         .asByteArrayUnsafe());
     }
 
@@ -138,7 +139,7 @@ public final class S3BlobStore implements BlobStore {
             try {
                 return send.apply(GetObjectRequest.builder()
                         .bucket(bucket.name())
-                        .key(key(name))
+                        .key(objectKey(name))
                         .range("bytes=" + from + "-" + (from + length - 1))
                         .build());
             } catch (S3Exception e) {
@@ -156,14 +157,13 @@ public final class S3BlobStore implements BlobStore {
         return execute(
                 "list",
                 prefix,
-                () ->
-                        client
-                                .listObjectsV2Paginator(
-                                        list -> list.bucket(bucket.name()).prefix(key(prefix)))
-                                .contents()
-                                .stream()
-                                .map(file -> new BlobInfo(file.key().substring(prefixLength), file.size()))
-                                .toList());
+                () -> client
+                        .listObjectsV2Paginator(
+                                list -> list.bucket(bucket.name()).prefix(objectKey(prefix)))
+                        .contents()
+                        .stream()
+                        .map(file -> new BlobInfo(file.key().substring(prefixLength), file.size()))
+                        .toList());
     }
 
     @Override
@@ -171,7 +171,7 @@ public final class S3BlobStore implements BlobStore {
         execute(
                 "delete",
                 name,
-                () -> client.deleteObject(delete -> delete.bucket(bucket.name()).key(key(name))));
+                () -> client.deleteObject(delete -> delete.bucket(bucket.name()).key(objectKey(name))));
     }
 
     @Override
@@ -189,7 +189,7 @@ public final class S3BlobStore implements BlobStore {
         return bucket.toString();
     }
 
-    private String key(String name) {
+    private String objectKey(String name) {
         return folder() + name;
     }
 
@@ -223,17 +223,17 @@ public final class S3BlobStore implements BlobStore {
     /**
      * @return false if the object exists
      */
-    private boolean put(String name, BlobContent content) {
-        return put(name, content, maxAttempts);
+    private boolean putIfAbsent(String name, BlobContent content) {
+        return putIfAbsent(name, content, maxAttempts);
     }
 
-    private boolean put(String name, BlobContent content, int left) {
+    private boolean putIfAbsent(String name, BlobContent content, int left) {
         try {
             client.putObject(
                     put -> {
                         // Buckets with Object Lock require a checksum.
                         put.bucket(bucket.name())
-                                .key(key(name))
+                                .key(objectKey(name))
                                 .contentMD5(Base64.getEncoder().encodeToString(content.md5()));
                         put.storageClass(upload.storageClass())
                                 .serverSideEncryption(upload.serverSideEncryption())
@@ -247,14 +247,14 @@ public final class S3BlobStore implements BlobStore {
         } catch (S3Exception e) {
             if (e.statusCode() == NOT_IMPLEMENTED && conditionalWrites != ConditionalWrites.UNSUPPORTED) {
                 conditionalWrites = ConditionalWrites.UNSUPPORTED;
-                return put(name, content, left);
+                return putIfAbsent(name, content, left);
             }
             if (e.statusCode() == PRECONDITION_FAILED) {
                 return false;
             }
             // A concurrent request is creating or deleting the object.
             if (e.statusCode() == CONFLICT && left > 1) {
-                return put(name, content, left - 1);
+                return putIfAbsent(name, content, left - 1);
             }
             throw e;
         }
@@ -268,11 +268,11 @@ public final class S3BlobStore implements BlobStore {
         try {
             return request.get();
         } catch (SdkException e) {
-            throw failure(verb, name, e);
+            throw translateException(verb, name, e);
         }
     }
 
-    private RepositoryException failure(String verb, String name, SdkException cause) {
+    private RepositoryException translateException(String verb, String name, SdkException cause) {
         ObjectStoreErrors errors = new ObjectStoreErrors(toString(), verb, name);
         if (!(cause instanceof S3Exception response)) {
             String message = String.valueOf(cause.getMessage());
@@ -301,10 +301,10 @@ public final class S3BlobStore implements BlobStore {
         };
     }
 
-    private static S3Client client(S3Bucket bucket, int attempts) {
+    private static S3Client buildClient(S3Bucket bucket, int attempts) {
         S3ClientBuilder builder = S3Client.builder()
                 .region(Region.of(bucket.region()))
-                .credentialsProvider(credentials(bucket))
+                .credentialsProvider(credentialsProvider(bucket))
                 // Use only features that S3-compatible servers support. All content is authenticated anyway.
                 .serviceConfiguration(own -> own.chunkedEncodingEnabled(false))
                 .requestChecksumCalculation(RequestChecksumCalculation.WHEN_REQUIRED)
@@ -317,13 +317,13 @@ public final class S3BlobStore implements BlobStore {
                 .httpClient(
                         EnvironmentProxy.SYSTEM.hasHttpsProxy()
                                 ? httpClientFor(bucket)
-                                : http(bucket).build());
+                                : httpClientBuilder(bucket).build());
         bucket.endpoint().ifPresent(builder::endpointOverride);
         builder.forcePathStyle(bucket.pathStyle().orElse(bucket.endpoint().isPresent()));
         return builder.build();
     }
 
-    private static AwsCredentialsProvider credentials(S3Bucket bucket) {
+    private static AwsCredentialsProvider credentialsProvider(S3Bucket bucket) {
         return bucket.credentials()
                 .<AwsCredentialsProvider>map(each -> StaticCredentialsProvider.create(
                         each.sessionToken().isPresent()
@@ -338,10 +338,10 @@ public final class S3BlobStore implements BlobStore {
                 .orElseGet(() -> DefaultCredentialsProvider.builder().build());
     }
 
-    private static UrlConnectionHttpClient.Builder http(S3Bucket bucket) {
+    private static UrlConnectionHttpClient.Builder httpClientBuilder(S3Bucket bucket) {
         UrlConnectionHttpClient.Builder http = UrlConnectionHttpClient.builder().socketTimeout(Requests.READ_TIMEOUT);
         bucket.caBundle().ifPresent(certificates -> {
-            TrustManager[] trusted = {Authorities.trusting(CaBundles.certificates(certificates))};
+            TrustManager[] trusted = {Authorities.trusting(CaBundles.parseCertificates(certificates))};
             http.tlsTrustManagersProvider(() -> trusted);
         });
         return http;
@@ -350,8 +350,8 @@ public final class S3BlobStore implements BlobStore {
     /** The SDK's own proxy support ignores {@code HTTPS_PROXY}, and the domains and CIDRs in {@code NO_PROXY}. */
     private static SdkHttpClient httpClientFor(S3Bucket bucket) {
         Optional<SSLSocketFactory> tls = bucket.caBundle()
-                .map(bundle ->
-                        ClientTls.trusting(CaBundles.certificates(bundle), null).getSocketFactory());
+                .map(bundle -> ClientTls.trusting(CaBundles.parseCertificates(bundle), null)
+                        .getSocketFactory());
         return UrlConnectionHttpClient.create(uri -> {
             try {
                 HttpURLConnection connection = EnvironmentProxy.SYSTEM.open(uri.toURL());

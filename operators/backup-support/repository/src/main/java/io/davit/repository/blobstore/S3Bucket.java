@@ -67,7 +67,7 @@ public record S3Bucket(
     }
 
     String folder() {
-        return Prefixes.folder(prefix);
+        return Prefixes.toFolder(prefix);
     }
 
     /** Returns the prefix as a folder, with its slashes unchanged. */

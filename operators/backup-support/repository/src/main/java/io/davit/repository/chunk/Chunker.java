@@ -42,9 +42,9 @@ public final class Chunker {
 
     public interface ChunkConsumer {
         /**
-         * @param only whether this chunk is the entire content
+         * @param isOnlyChunk whether this chunk is the entire content
          */
-        void accept(byte[] chunk, boolean only);
+        void accept(byte[] chunk, boolean isOnlyChunk);
     }
 
     /** Splits the content into chunks. There is at least one, which may be empty. */

@@ -82,7 +82,7 @@ public final class KeyEncryptionKey {
         return new KeyEncryptionKey("password", new Wrapper() {
             @Override
             public byte[] wrap(byte[] plain, ObjectNode file) throws GeneralSecurityException {
-                return deriveKey(file.put("salt", random()).path("salt"))
+                return deriveKey(file.put("salt", generateKeyBytes()).path("salt"))
                         .wrapper
                         .wrap(plain, file);
             }
@@ -94,7 +94,7 @@ public final class KeyEncryptionKey {
 
             private KeyEncryptionKey deriveKey(JsonNode salt) {
                 return derivedKeys.computeIfAbsent(
-                        salt.asString(), _ -> of(PasswordKdf.of(password, salt.binaryValue())));
+                        salt.asString(), _ -> of(PasswordKdf.derive(password, salt.binaryValue())));
             }
         });
     }
@@ -125,7 +125,7 @@ public final class KeyEncryptionKey {
     }
 
     /** Generates a random key. Store it safely: data that is encrypted with it cannot be recovered without it. */
-    public static byte[] random() {
+    public static byte[] generateKeyBytes() {
         byte[] key = new byte[LENGTH];
         RANDOM.nextBytes(key);
         return key;
@@ -170,7 +170,7 @@ public final class KeyEncryptionKey {
         private static final int LANES = 4;
 
         /** Derives the key. Synchronized, because a small heap has capacity for only one derivation at a time. */
-        private static synchronized byte[] of(String password, byte[] salt) {
+        private static synchronized byte[] derive(String password, byte[] salt) {
             Argon2BytesGenerator generator = new Argon2BytesGenerator();
             generator.init(new Argon2Parameters.Builder(Argon2Parameters.ARGON2_id)
                     .withMemoryAsKB(MEMORY_KIB)

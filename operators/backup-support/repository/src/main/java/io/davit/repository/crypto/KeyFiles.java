@@ -48,12 +48,12 @@ public final class KeyFiles {
                     blobStore + " is missing " + FOLDER
                             + ", which is required to read it; recover that directory from a replica, or use an empty location");
         }
-        blobStore.create(FIRST_FILE, key.wrap(KeyEncryptionKey.random()));
+        blobStore.create(FIRST_FILE, key.wrap(KeyEncryptionKey.generateKeyBytes()));
         blobStore.create(SECOND_FILE, blobStore.read(FIRST_FILE));
     }
 
     /** Unwraps and returns the repository key. */
-    public byte[] open(KeyEncryptionKey key) {
+    public byte[] unwrapRepositoryKey(KeyEncryptionKey key) {
         return read(key).repositoryKey;
     }
 
@@ -61,7 +61,7 @@ public final class KeyFiles {
         Optional<GeneralSecurityException> problem = Optional.empty();
         Optional<RepositoryException> damage = Optional.empty();
         for (BlobInfo file : blobStore.list(FOLDER)) {
-            byte[] content = content(file);
+            byte[] content = readFile(file);
             try {
                 ObjectNode wrapped = Json.parseObject(content);
                 if (key.matchesKeyFile(wrapped)) {
@@ -96,11 +96,11 @@ public final class KeyFiles {
                 cause);
     }
 
-    public void add(KeyEncryptionKey key, DerivedKeys derivedKeys) {
-        store(derivedKeys.wrap(key), COPIES);
+    public void addKey(KeyEncryptionKey key, DerivedKeys derivedKeys) {
+        writeCopies(derivedKeys.wrap(key), COPIES);
     }
 
-    private void store(byte[] file, long count) {
+    private void writeCopies(byte[] file, long count) {
         int number = blobStore.list(FOLDER).size();
         for (int copies = 0; copies < count; copies++) {
             do {
@@ -119,17 +119,17 @@ public final class KeyFiles {
 
     /** Adds the next key unless it is there, reads it back, and only then deletes the files of the previous one. */
     public void rotate(KeyEncryptionKey previous, KeyEncryptionKey next, DerivedKeys derivedKeys) {
-        if (blobStore.list(FOLDER).stream().noneMatch(file -> canUnwrap(next, content(file)))) {
-            add(next, derivedKeys);
+        if (blobStore.list(FOLDER).stream().noneMatch(file -> canUnwrap(next, readFile(file)))) {
+            addKey(next, derivedKeys);
         }
         byte[] retained = read(next).file;
         List<BlobInfo> files = blobStore.list(FOLDER);
         List<BlobInfo> others = files.stream()
-                .filter(file -> !Arrays.equals(content(file), retained))
+                .filter(file -> !Arrays.equals(readFile(file), retained))
                 .toList();
-        store(retained, COPIES - (files.size() - others.size()));
+        writeCopies(retained, COPIES - (files.size() - others.size()));
         others.stream()
-                .filter(file -> canUnwrap(previous, content(file)))
+                .filter(file -> canUnwrap(previous, readFile(file)))
                 .forEach(file -> blobStore.delete(file.name()));
     }
 
@@ -142,9 +142,9 @@ public final class KeyFiles {
         }
     }
 
-    private byte[] content(BlobInfo listed) {
+    private byte[] readFile(BlobInfo blob) {
         try {
-            return blobStore.read(listed.name());
+            return blobStore.read(blob.name());
         } catch (RepositoryException e) {
             throw e.reason() == Reason.Missing
                     ? new RepositoryException(

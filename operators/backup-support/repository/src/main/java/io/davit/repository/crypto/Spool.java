@@ -33,7 +33,7 @@ public final class Spool implements AutoCloseable {
     private static final int MAX_DIRTY_BYTES = 16 << 20;
 
     private final Path directory;
-    private final SecretKey key = new SecretKeySpec(KeyEncryptionKey.random(), "AES");
+    private final SecretKey key = new SecretKeySpec(KeyEncryptionKey.generateKeyBytes(), "AES");
     private final AtomicInteger parts = new AtomicInteger();
     private @Nullable FileChannel file;
     private int bytesInMemory;

@@ -3,8 +3,8 @@ package io.davit.repository.gc;
 /**
  * The result of a garbage collection.
  *
- * @param marked the number of files marked as unreferenced; a later collection deletes them if they still are
- * @param deleted the number of deleted files, which an earlier collection marked
+ * @param markedFiles the number of files marked as unreferenced; a later collection deletes them if they still are
+ * @param deletedFiles the number of deleted files, which an earlier collection marked
  * @param freedBytes the size of the deleted files
  */
-public record CollectionResult(int marked, int deleted, long freedBytes) {}
+public record CollectionResult(int markedFiles, int deletedFiles, long freedBytes) {}

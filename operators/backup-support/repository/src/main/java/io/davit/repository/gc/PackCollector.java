@@ -8,7 +8,7 @@ import io.davit.repository.error.RepositoryException.Reason;
 import io.davit.repository.pack.BlockReader;
 import io.davit.repository.pack.PackId;
 import io.davit.repository.restic.StoredVolume;
-import io.davit.repository.restic.VolumeGarbage;
+import io.davit.repository.restic.VolumeGarbageFinder;
 import io.davit.repository.restic.VolumeRepositories;
 import io.davit.repository.run.Manifest;
 import io.davit.repository.run.RunCatalog;
@@ -76,7 +76,7 @@ public final class PackCollector {
     private final Map<RunSlot, String> writers;
 
     private final Set<RunSlot> finishedSlots;
-    private final Set<String> referenced;
+    private final Set<String> referencedFiles;
     private final Queue<StoredVolume> volumes = new ConcurrentLinkedQueue<>();
 
     /** The unreferenced files that unfinished backups have written. */
@@ -100,7 +100,7 @@ public final class PackCollector {
         List<BlobInfo> ownPacks = blobStore.list(PackId.FOLDER).stream()
                 .filter(file -> PackId.isPack(file.name()))
                 .toList();
-        VolumeGarbage garbage = repositories.garbage();
+        VolumeGarbageFinder garbage = repositories.listGarbage();
         this.verifications = blobStore.list(RunSlot.VERIFICATIONS);
         this.previousResults = previousResults();
         this.writers = writers();
@@ -109,10 +109,10 @@ public final class PackCollector {
                 manifests.stream().map(file -> RunSlot.of(file.name())).collect(Collectors.toSet());
         abandonStaleWriters();
         removeWriterMarkers();
-        this.referenced = referencedPacks(manifests);
+        this.referencedFiles = referencedPacks(manifests);
         Map<Long, String> atWork = writers.keySet().stream()
                 .collect(Collectors.toMap(RunSlot::writerId, RunSlot::seriesPrefix, (first, _) -> first));
-        VolumeGarbage.Unreferenced unreferenced =
+        VolumeGarbageFinder.Unreferenced unreferenced =
                 garbage.find(volumes, atWork, now.minus(gracePeriod.multipliedBy(RESUMABLE_PERIODS)));
         this.packs =
                 Stream.concat(ownPacks.stream(), unreferenced.files().stream()).toList();
@@ -162,7 +162,7 @@ public final class PackCollector {
 
     private void abandonStaleWriters() {
         writers.forEach((writer, sign) -> {
-            boolean stale = pastGracePeriod()
+            boolean stale = resultsPastGracePeriod()
                     .anyMatch(each -> sign.equals(each.getValue().writers().get(writer.name())));
             if (stale && !finishedSlots.contains(writer)) {
                 blobStore.create(writer.manifestFile(), RunSlot.ABANDONED);
@@ -192,7 +192,7 @@ public final class PackCollector {
      */
     private Set<String> packsReferencedBy(RunSlot slot) {
         try {
-            Manifest manifest = catalog.manifest(slot);
+            Manifest manifest = catalog.readManifest(slot);
             volumes.addAll(manifest.run().volumes());
             return manifest.packs().keySet().stream().map(PackId::file).collect(Collectors.toSet());
         } catch (RepositoryException e) {
@@ -209,17 +209,17 @@ public final class PackCollector {
         Set<String> existing = blobStore.list(UnreferencedPacks.FOLDER).stream()
                 .map(BlobInfo::name)
                 .collect(Collectors.toSet());
-        Map<String, UnreferencedPacks> eligible = pastGracePeriod()
+        Map<String, UnreferencedPacks> eligible = resultsPastGracePeriod()
                 .filter(each -> existing.contains(each.getKey()))
                 .filter(each -> isKnownToAllWriters(each.getKey()))
                 .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue));
         eligible.values()
                 .forEach(marked -> packNames()
                         .filter(marked.packs()::contains)
-                        .filter(Predicate.not(referenced::contains))
+                        .filter(Predicate.not(referencedFiles::contains))
                         .forEach(deleted::add));
         deleted.stream()
-                .collect(Collectors.groupingBy(VolumeGarbage::deletionRank, TreeMap::new, Collectors.toSet()))
+                .collect(Collectors.groupingBy(VolumeGarbageFinder::deletionRank, TreeMap::new, Collectors.toSet()))
                 .values()
                 .forEach(this::delete);
         delete(eligible.keySet());
@@ -245,7 +245,7 @@ public final class PackCollector {
     private Set<String> markUnreferenced(Set<String> deleted) {
 
         Set<String> marked = packNames()
-                .filter(pack -> !referenced.contains(pack) && !deleted.contains(pack))
+                .filter(pack -> !referencedFiles.contains(pack) && !deleted.contains(pack))
                 .filter(pack -> !resumableFiles.contains(pack))
                 .filter(pack -> previousResults.values().stream()
                         .noneMatch(each -> each.packs().contains(pack)))
@@ -268,7 +268,7 @@ public final class PackCollector {
         return packs.stream().map(BlobInfo::name);
     }
 
-    private Stream<Map.Entry<String, UnreferencedPacks>> pastGracePeriod() {
+    private Stream<Map.Entry<String, UnreferencedPacks>> resultsPastGracePeriod() {
         return previousResults.entrySet().stream()
                 .filter(each -> !now.isBefore(each.getValue().time().plus(gracePeriod)));
     }

@@ -67,7 +67,7 @@ public final class IndexReader {
     }
 
     /** Visits every chunk of the run, including those that hold its lists. */
-    public void visit(BiConsumer<ContentHash, ChunkLocation> chunks) {
+    public void visitChunks(BiConsumer<ContentHash, ChunkLocation> chunks) {
         EntryIterator items = new EntryIterator(chunks);
         while (items.hasNext()) {
             IndexEntry indexEntry = items.next();
@@ -99,11 +99,11 @@ public final class IndexReader {
     /** Traverses the tree of pages. */
     private final class EntryIterator implements Iterator<IndexEntry> {
 
-        private final BiConsumer<ContentHash, ChunkLocation> pages;
+        private final BiConsumer<ContentHash, ChunkLocation> pageVisitor;
         private final Deque<ListReader> openPages = new ArrayDeque<>();
 
-        EntryIterator(BiConsumer<ContentHash, ChunkLocation> pages) {
-            this.pages = pages;
+        EntryIterator(BiConsumer<ContentHash, ChunkLocation> pageVisitor) {
+            this.pageVisitor = pageVisitor;
             open(root.page());
         }
 
@@ -133,7 +133,7 @@ public final class IndexReader {
 
         private void open(ChunkLocation page) {
             byte[] bytes = blocks.read(page);
-            pages.accept(ContentHash.of(bytes, bytes.length), page);
+            pageVisitor.accept(ContentHash.of(bytes, bytes.length), page);
             openPages.push(new ListReader(bytes));
         }
     }

@@ -58,13 +58,13 @@ public final class ListReader {
 
     public ChunkLocation readLocation() {
         return read(() -> {
-            ChunkLocation next = next();
+            ChunkLocation next = decodeLocation();
             location = next;
             return next;
         });
     }
 
-    private ChunkLocation next() throws IOException {
+    private ChunkLocation decodeLocation() throws IOException {
         int kind = in.readUInt32();
         if (kind == ListWriter.NEW_PACK) {
             PackId pack = new PackId(in.readFixed64(), in.readUInt32());

@@ -133,7 +133,7 @@ public final class PackWriter implements AutoCloseable {
     }
 
     /** Returns the packs that the finished run references. */
-    public synchronized Map<PackId, PackUsage> packs() {
+    public synchronized Map<PackId, PackUsage> referencedPacks() {
         Map<PackId, PackUsage> packs = new HashMap<>();
         usedBytes.forEach((pack, bytes) -> {
             PackUsage all = Objects.requireNonNull(usage.get(pack));

@@ -29,22 +29,22 @@ final class IndexLoader {
             if (file.startsWith(ResticRepository.INDEXES)) {
                 tryRead(() -> IndexFile.read(
                                 repository.key(),
-                                repository.ranges(file).read(0, size.intValue()),
-                                pack -> files.containsKey(ResticRepository.pack(pack)) && !index.hasPack(pack),
+                                repository.rangeReader(file).read(0, size.intValue()),
+                                pack -> files.containsKey(ResticRepository.packFile(pack)) && !index.hasPack(pack),
                                 index))
                         .ifPresent(packs -> listed.put(file, packs));
             }
         });
         List<Map.Entry<String, Long>> unlisted = files.entrySet().stream()
                 .filter(file -> file.getKey().startsWith(ResticRepository.PACKS)
-                        && !index.hasPack(ResticRepository.id(file.getKey())))
+                        && !index.hasPack(ResticRepository.parseId(file.getKey())))
                 .toList();
         Parallel.map(
                 Math.min(CONCURRENT_HEADERS, repository.concurrency()),
                 unlisted,
-                pack -> tryRead(() -> index.add(
-                        ResticRepository.id(pack.getKey()),
-                        PackFile.readHeader(repository.key(), pack.getValue(), repository.ranges(pack.getKey()))
+                pack -> tryRead(() -> index.addPack(
+                        ResticRepository.parseId(pack.getKey()),
+                        PackFile.readHeader(repository.key(), pack.getValue(), repository.rangeReader(pack.getKey()))
                                 .iterator())));
         return listed;
     }

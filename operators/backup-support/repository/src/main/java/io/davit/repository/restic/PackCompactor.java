@@ -27,15 +27,15 @@ final class PackCompactor {
     private final ResticKey key;
     private final BlobIndex index;
     private final BlobReader blobs;
-    private final BiConsumer<ContentHash, BlobContent> store;
-    private final BitSet used = new BitSet();
+    private final BiConsumer<ContentHash, BlobContent> packSink;
+    private final BitSet usedBlobs = new BitSet();
     private final Set<ContentHash> packs = new HashSet<>();
 
-    PackCompactor(ResticKey key, BlobIndex index, BlobReader blobs, BiConsumer<ContentHash, BlobContent> store) {
+    PackCompactor(ResticKey key, BlobIndex index, BlobReader blobs, BiConsumer<ContentHash, BlobContent> packSink) {
         this.key = key;
         this.index = index;
         this.blobs = blobs;
-        this.store = store;
+        this.packSink = packSink;
     }
 
     /** @throws FormatException if the snapshot is incomplete */
@@ -45,12 +45,12 @@ final class PackCompactor {
         PackFile trees = new PackFile();
         PackFile chunks = new PackFile();
         for (BlobIndex.Pack pack : index.packs()) {
-            if (2 * size(pack.blobs().filter(used::get)) > size(pack.blobs())) {
+            if (2 * totalSize(pack.blobs().filter(usedBlobs::get)) > totalSize(pack.blobs())) {
                 packs.add(pack.id());
             } else {
                 pack.blobs()
-                        .filter(used::get)
-                        .forEach(number -> copy(number, index.blob(number).tree() ? trees : chunks));
+                        .filter(usedBlobs::get)
+                        .forEach(number -> copyBlob(number, index.blob(number).isTree() ? trees : chunks));
             }
         }
         flush(trees);
@@ -60,7 +60,7 @@ final class PackCompactor {
 
     private void markUsed(ContentHash tree) {
         Predicate<FileNode> isNew =
-                file -> !file.blobs().allMatch(number -> number != BlobIndex.ABSENT && used.get(number));
+                file -> !file.blobs().allMatch(number -> number != BlobIndex.ABSENT && usedBlobs.get(number));
         try (TreeWalker files = new TreeWalker(blobs, tree, isNew, (_, damage) -> {
             throw damage;
         })) {
@@ -68,20 +68,20 @@ final class PackCompactor {
                 if (file.blobs().anyMatch(number -> number == BlobIndex.ABSENT)) {
                     throw new FormatException("a chunk of " + file.path() + " was not uploaded");
                 }
-                file.blobs().forEach(used::set);
+                file.blobs().forEach(usedBlobs::set);
             }
         }
-        if (used.isEmpty()) {
+        if (usedBlobs.isEmpty()) {
             throw new FormatException("the snapshot does not contain the volume");
         }
-        used.set(index.find(tree, true));
+        usedBlobs.set(index.find(tree, true));
     }
 
-    private long size(IntStream numbers) {
+    private long totalSize(IntStream numbers) {
         return numbers.mapToLong(number -> index.blob(number).length()).sum();
     }
 
-    private void copy(int number, PackFile pack) {
+    private void copyBlob(int number, PackFile pack) {
         pack.add(index.blob(number), blobs.readRaw(number));
         if (pack.size() >= PACK_SIZE) {
             flush(pack);
@@ -92,7 +92,7 @@ final class PackCompactor {
         if (pack.size() > 0) {
             byte[] content = pack.finish(key);
             ContentHash id = ContentHash.of(content);
-            store.accept(id, BlobContent.of(content));
+            packSink.accept(id, BlobContent.of(content));
             packs.add(id);
         }
     }

@@ -38,7 +38,7 @@ public final class RepositoryView implements AutoCloseable {
     private final @Nullable VolumeWriter writer;
     private final String password = randomSecret();
     private final MappedFile scratch = new MappedFile();
-    private final Map<String, Content> generated = new HashMap<>();
+    private final Map<String, Content> generatedFiles = new HashMap<>();
     private long scratchSize;
 
     /** @param writer null for a read-only view */
@@ -53,14 +53,14 @@ public final class RepositoryView implements AutoCloseable {
         this.packSizes = packSizes;
         this.writer = writer;
         try {
-            repository.configAndKey(password).forEach(this::generate);
+            repository.configAndKey(password).forEach(this::addGeneratedFile);
             IndexFile.write(
                     repository.key(),
                     index,
                     index.packs(),
-                    file -> generate(ResticRepository.INDEXES + ContentHash.of(file), file));
+                    file -> addGeneratedFile(ResticRepository.INDEXES + ContentHash.of(file), file));
             tree.map(root -> SnapshotFile.write(repository.key(), root, Instant.EPOCH, "davit", List.of()))
-                    .ifPresent(file -> generate(ResticRepository.SNAPSHOTS + ContentHash.of(file), file));
+                    .ifPresent(file -> addGeneratedFile(ResticRepository.SNAPSHOTS + ContentHash.of(file), file));
         } catch (RuntimeException e) {
             scratch.close();
             throw e;
@@ -73,10 +73,10 @@ public final class RepositoryView implements AutoCloseable {
         return HexFormat.of().formatHex(secret);
     }
 
-    private void generate(String name, byte[] content) {
+    private void addGeneratedFile(String name, byte[] content) {
         ByteBuffer stored = scratch.slice(scratchSize, content.length).put(content);
         scratchSize += content.length;
-        generated.put(
+        generatedFiles.put(
                 name,
                 new Content(
                         content.length, (from, length) -> new ByteBufferBackedInputStream(stored.slice(from, length))));
@@ -92,7 +92,7 @@ public final class RepositoryView implements AutoCloseable {
 
     /** Returns the sizes of the generated files in a folder, by their ID. Neither a backup nor a restore lists packs. */
     Map<String, Integer> list(String folder) {
-        return generated.entrySet().stream()
+        return generatedFiles.entrySet().stream()
                 .filter(file -> file.getKey().startsWith(folder))
                 .collect(Collectors.toMap(
                         file -> file.getKey().substring(folder.length()),
@@ -102,10 +102,10 @@ public final class RepositoryView implements AutoCloseable {
     /** @param name as in the REST protocol, in which packs have no subfolders */
     Optional<Content> find(String name) {
         if (!name.startsWith(ResticRepository.PACKS)) {
-            return Optional.ofNullable(generated.get(name));
+            return Optional.ofNullable(generatedFiles.get(name));
         }
-        ContentHash id = ResticRepository.id(name);
-        String pack = ResticRepository.pack(id);
+        ContentHash id = ResticRepository.parseId(name);
+        String pack = ResticRepository.packFile(id);
         return Optional.ofNullable(packSizes.get(pack))
                 .filter(_ -> index.hasPack(id))
                 .map(size -> new Content(size.intValue(), (from, length) -> repository.open(pack, from, length)));

@@ -52,11 +52,11 @@ final class RestProtocol {
         Optional<VolumeWriter> writer =
                 view.writer().filter(_ -> path.group(3) != null && !name.startsWith(ResticRepository.KEYS));
         if (method.equals("GET") && name.endsWith("/")) {
-            list(exchange, name);
+            handleList(exchange, name);
         } else if ((method.equals("GET") || method.equals("HEAD")) && !name.endsWith("/")) {
-            read(exchange, name);
+            handleRead(exchange, name);
         } else if (method.equals("POST") && writer.isPresent()) {
-            write(exchange, name, writer.get());
+            handleWrite(exchange, name, writer.get());
         } else {
             respond(exchange, method.equals("DELETE") && name.startsWith("locks/") ? 200 : 403);
         }
@@ -66,7 +66,7 @@ final class RestProtocol {
         exchange.sendResponseHeaders(status, -1);
     }
 
-    private void list(HttpExchange exchange, String folder) throws IOException {
+    private void handleList(HttpExchange exchange, String folder) throws IOException {
         ArrayNode files = Json.array();
         view.list(folder)
                 .forEach((name, size) -> files.addObject().put("name", name).put("size", size));
@@ -76,7 +76,7 @@ final class RestProtocol {
         exchange.getResponseBody().write(body);
     }
 
-    private void read(HttpExchange exchange, String name) throws IOException {
+    private void handleRead(HttpExchange exchange, String name) throws IOException {
         RepositoryView.Content file = view.find(name).orElse(null);
         if (file == null) {
             respond(exchange, 404);
@@ -113,10 +113,10 @@ final class RestProtocol {
         }
     }
 
-    private static void write(HttpExchange exchange, String name, VolumeWriter writer) throws IOException {
+    private static void handleWrite(HttpExchange exchange, String name, VolumeWriter writer) throws IOException {
         InputStream body = exchange.getRequestBody();
         if (name.startsWith(ResticRepository.PACKS)) {
-            writePack(body, ResticRepository.id(name), writer);
+            writePack(body, ResticRepository.parseId(name), writer);
         } else if (name.startsWith(ResticRepository.SNAPSHOTS)) {
             writer.addSnapshot(body.readNBytes(MAX_SNAPSHOT_BYTES));
         } else {

@@ -55,7 +55,8 @@ final class ResticRepository {
     /** Followed by the ID of a corrupt file. */
     static final String DAMAGED_PREFIX = "davit/damaged-";
 
-    private static final Pattern CONTENT = Pattern.compile("(data/[0-9a-f]{2}|index|snapshots)/[0-9a-f]{64}");
+    private static final Pattern CONTENT_ADDRESSED_FILE =
+            Pattern.compile("(data/[0-9a-f]{2}|index|snapshots)/[0-9a-f]{64}");
     private static final int ID_LENGTH = 64;
     private static final int BUFFER_SIZE = 64 << 10;
 
@@ -71,17 +72,17 @@ final class ResticRepository {
         this.key = new ResticKey(derive("key", ResticKey.LENGTH));
     }
 
-    static String pack(ContentHash id) {
+    static String packFile(ContentHash id) {
         String hex = id.toString();
         return PACKS + hex.substring(0, 2) + "/" + hex;
     }
 
     /** Returns whether the file is a pack, an index file or a snapshot file, which are named by their hash. */
     static boolean isContentAddressed(String file) {
-        return CONTENT.matcher(file).matches();
+        return CONTENT_ADDRESSED_FILE.matcher(file).matches();
     }
 
-    static ContentHash id(String file) {
+    static ContentHash parseId(String file) {
         return ContentHash.parse(file.substring(file.length() - ID_LENGTH));
     }
 
@@ -94,7 +95,7 @@ final class ResticRepository {
                 .mapToLong(Long::parseLong);
     }
 
-    static String password(DerivedKeys keys) {
+    static String derivePassword(DerivedKeys keys) {
         return HexFormat.of().formatHex(keys.derive("restic password", 32));
     }
 
@@ -137,7 +138,7 @@ final class ResticRepository {
 
     /** Creates or repairs the files that plain restic needs. */
     void initialize(Set<String> existing) {
-        configAndKey(password(keys)).forEach((file, content) -> {
+        configAndKey(derivePassword(keys)).forEach((file, content) -> {
             if (!existing.contains(file)
                     || (!Arrays.equals(store.read(path(file)), content) && store.deleteIfAllowed(path(file)))) {
                 create(file, BlobContent.of(content));
@@ -156,7 +157,7 @@ final class ResticRepository {
     }
 
     /** Creates a marker, unless the location is read-only. */
-    void mark(String marker) {
+    void createMarker(String marker) {
         try {
             create(marker, BlobContent.of(new byte[] {'\n'}));
         } catch (RepositoryException e) {
@@ -166,16 +167,16 @@ final class ResticRepository {
         }
     }
 
-    void unmark(String marker) {
+    void deleteMarker(String marker) {
         store.deleteIfAllowed(path(marker));
     }
 
     void deleteStartMarkers() {
-        list(STARTED_PREFIX).keySet().forEach(this::unmark);
+        list(STARTED_PREFIX).keySet().forEach(this::deleteMarker);
     }
 
     /** Gives access to a file. If it is missing, a read throws a {@link FormatException}, as for other damage. */
-    PackFile.Ranges ranges(String file) {
+    PackFile.Ranges rangeReader(String file) {
         return (from, length) -> {
             try {
                 return store.read(path(file), from, length);
@@ -227,7 +228,7 @@ final class ResticRepository {
     }
 
     BlobReader blobReader(BlobIndex index, Consumer<ContentHash> onDamage) {
-        return new BlobReader(key, index, id -> ranges(pack(id)), onDamage);
+        return new BlobReader(key, index, id -> rangeReader(packFile(id)), onDamage);
     }
 
     void writeInventory(String file, Inventory inventory) {

@@ -75,7 +75,7 @@ public final class ResticSession implements AutoCloseable {
     }
 
     /** Returns the ID of the snapshot to restore, or of the parent of a backup. */
-    public Optional<String> snapshot() {
+    public Optional<String> snapshotId() {
         return view.list(ResticRepository.SNAPSHOTS).keySet().stream().findAny();
     }
 

@@ -35,7 +35,7 @@ public record StoredVolume(String name, String repository, String snapshot, Stri
         return inventory.replace(ResticRepository.INVENTORY_PREFIX, ResticRepository.READ_BACK_PREFIX);
     }
 
-    public void record(ObjectNode metadata) {
+    public void writeTo(ObjectNode metadata) {
         metadata.withArrayProperty(KEY)
                 .addObject()
                 .put("name", name)

@@ -47,24 +47,24 @@ final class VolumeCheck {
         }
         return inventory.get().fileSizes().entrySet().stream()
                 .filter(file -> !file.getValue().equals(fileSizes.get(file.getKey()))
-                        || fileSizes.containsKey(marker(file.getKey())))
+                        || fileSizes.containsKey(corruptionMarker(file.getKey())))
                 .map(Map.Entry::getKey)
                 .findFirst()
                 .map(file -> repository.corruptFile(
                         file, (fileSizes.containsKey(file) ? "is damaged" : "is missing") + required));
     }
 
-    static String marker(String file) {
-        return ResticRepository.DAMAGED_PREFIX + ResticRepository.id(file);
+    static String corruptionMarker(String file) {
+        return ResticRepository.DAMAGED_PREFIX + ResticRepository.parseId(file);
     }
 
     /** Reads those of the files that exist, and returns an error for each corrupt one. */
-    List<RepositoryException> read(Collection<String> files) {
+    List<RepositoryException> verifyFiles(Collection<String> files) {
         Queue<RepositoryException> problems = new ConcurrentLinkedQueue<>();
         Parallel.forEach(
                 concurrency(repository),
                 files.stream().filter(fileSizes::containsKey).toList(),
-                file -> read(file).ifPresent(problems::add));
+                file -> verifyFile(file).ifPresent(problems::add));
         return List.copyOf(problems);
     }
 
@@ -72,16 +72,16 @@ final class VolumeCheck {
         return Math.min(CONCURRENCY, repository.concurrency());
     }
 
-    private Optional<RepositoryException> read(String file) {
+    private Optional<RepositoryException> verifyFile(String file) {
         try {
             requireIntact(repository, file, fileSizes.getOrDefault(file, 0L).intValue());
-            if (fileSizes.remove(marker(file)) != null) {
-                repository.unmark(marker(file));
+            if (fileSizes.remove(corruptionMarker(file)) != null) {
+                repository.deleteMarker(corruptionMarker(file));
             }
             return Optional.empty();
         } catch (FormatException e) {
-            repository.mark(marker(file));
-            fileSizes.put(marker(file), 0L);
+            repository.createMarker(corruptionMarker(file));
+            fileSizes.put(corruptionMarker(file), 0L);
             return Optional.of(repository.corruptFile(file, "is damaged: " + e.getMessage()));
         }
     }
@@ -108,7 +108,7 @@ final class VolumeCheck {
         }
         MessageDigest digest = ContentHash.newDigest();
         Iterable<Blob> blobs = file.startsWith(ResticRepository.PACKS)
-                ? PackFile.readHeader(repository.key(), size, repository.ranges(file))
+                ? PackFile.readHeader(repository.key(), size, repository.rangeReader(file))
                 : List.of();
         try (InputStream content = new DigestInputStream(repository.open(file, 0, size), digest)) {
             for (Blob blob : blobs) {
@@ -116,7 +116,7 @@ final class VolumeCheck {
             }
             content.transferTo(OutputStream.nullOutputStream());
         }
-        if (!ContentHash.of(digest).equals(ResticRepository.id(file))) {
+        if (!ContentHash.of(digest).equals(ResticRepository.parseId(file))) {
             throw new FormatException("it does not match its hash");
         }
     }

@@ -30,7 +30,7 @@ public final class VolumeReader implements AutoCloseable {
     }
 
     /** Returns the total size of the files. */
-    public long bytes() {
+    public long totalBytes() {
         return volume.bytes();
     }
 
@@ -45,11 +45,11 @@ public final class VolumeReader implements AutoCloseable {
         repository
                 .readInventory(volume.inventory())
                 .ifPresent(inventory ->
-                        check.read(readReused ? inventory.fileSizes().keySet() : inventory.addedFiles()));
+                        check.verifyFiles(readReused ? inventory.fileSizes().keySet() : inventory.addedFiles()));
         check.findProblem(volume).ifPresent(problem -> {
             throw problem;
         });
-        repository.mark(volume.readBackMarker());
+        repository.createMarker(volume.readBackMarker());
     }
 
     /**
@@ -60,7 +60,7 @@ public final class VolumeReader implements AutoCloseable {
      */
     public void list(
             Collection<String> paths, Consumer<FileNode> visitor, BiConsumer<String, FormatException> onDamage) {
-        try (TreeWalker files = walk(blobs(), paths, onDamage)) {
+        try (TreeWalker files = walk(blobReader(), paths, onDamage)) {
             for (FileNode file; (file = files.next()) != null; ) {
                 visitor.accept(file);
             }
@@ -69,7 +69,7 @@ public final class VolumeReader implements AutoCloseable {
 
     /** Returns what {@link #list} visits as a {@link TarStream}. */
     public InputStream openTar(Collection<String> paths, boolean sparse, BiConsumer<String, FormatException> onDamage) {
-        BlobReader blobs = blobs();
+        BlobReader blobs = blobReader();
         return new TarStream(blobs, walk(blobs, paths, onDamage), sparse, onDamage);
     }
 
@@ -95,7 +95,7 @@ public final class VolumeReader implements AutoCloseable {
         return parent.isEmpty() || path.equals(parent) || path.startsWith(parent + "/");
     }
 
-    private BlobReader blobs() {
+    private BlobReader blobReader() {
         return repository.blobReader(index(), _ -> {});
     }
 

@@ -28,7 +28,7 @@ public final class VolumeRepositories {
 
     /** Returns the password with which plain restic opens all of them. No data mover receives it. */
     public String password() {
-        return ResticRepository.password(keys);
+        return ResticRepository.derivePassword(keys);
     }
 
     /**
@@ -40,7 +40,7 @@ public final class VolumeRepositories {
         return FOLDER + series + keys.pseudonym("volume " + cluster + " " + volume, 16);
     }
 
-    public VolumeReader read(StoredVolume volume) {
+    public VolumeReader openReader(StoredVolume volume) {
         return new VolumeReader(open(volume.repository()), volume);
     }
 
@@ -49,7 +49,7 @@ public final class VolumeRepositories {
      *
      * @param isMarkedForDeletion tests whether garbage collection may delete a file of the blob store
      */
-    public VolumeWriter write(
+    public VolumeWriter beginBackup(
             String folder,
             VolumeWriter.Target target,
             Optional<VolumeWriter.Parent> parent,
@@ -63,9 +63,9 @@ public final class VolumeRepositories {
     }
 
     /** Returns the first file of each volume that is lost, truncated or known to be corrupt. Reads no packs. */
-    public Map<StoredVolume, RepositoryException> problems(Collection<StoredVolume> volumes) {
+    public Map<StoredVolume, RepositoryException> findCorruption(Collection<StoredVolume> volumes) {
         Map<StoredVolume, RepositoryException> problems = new HashMap<>();
-        byRepository(volumes).forEach((folder, matching) -> {
+        groupByRepository(volumes).forEach((folder, matching) -> {
             VolumeCheck check = new VolumeCheck(open(folder));
             matching.forEach(volume -> check.findProblem(volume).ifPresent(problem -> problems.put(volume, problem)));
         });
@@ -78,17 +78,17 @@ public final class VolumeRepositories {
      * @param since when the oldest of the backups was made
      */
     public List<RepositoryException> scrub(Collection<StoredVolume> volumes, int days, Instant since, Instant now) {
-        return byRepository(volumes).entrySet().stream()
+        return groupByRepository(volumes).entrySet().stream()
                 .flatMap(each -> VolumeScrubber.scrub(open(each.getKey()), each.getValue(), days, since, now).stream())
                 .toList();
     }
 
     /** Lists the files for a garbage collection. */
-    public VolumeGarbage garbage() {
-        return new VolumeGarbage(store.list(FOLDER), this::open);
+    public VolumeGarbageFinder listGarbage() {
+        return new VolumeGarbageFinder(store.list(FOLDER), this::open);
     }
 
-    static Map<String, List<StoredVolume>> byRepository(Collection<StoredVolume> volumes) {
+    static Map<String, List<StoredVolume>> groupByRepository(Collection<StoredVolume> volumes) {
         return volumes.stream().collect(Collectors.groupingBy(StoredVolume::repository));
     }
 

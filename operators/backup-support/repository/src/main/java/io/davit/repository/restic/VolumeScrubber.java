@@ -30,13 +30,13 @@ final class VolumeScrubber {
                 .flatMap(volume -> repository.readInventory(volume.inventory()).stream())
                 .flatMap(inventory -> inventory.fileSizes().keySet().stream())
                 .collect(Collectors.groupingBy(
-                        file -> Math.floorMod(ResticRepository.id(file).first(), days), Collectors.toSet()));
+                        file -> Math.floorMod(ResticRepository.parseId(file).first(), days), Collectors.toSet()));
         VolumeCheck check = new VolumeCheck(repository);
         List<RepositoryException> problems = new ArrayList<>();
         for (long day = Math.max(done, today - days) + 1; day <= today; day++) {
-            problems.addAll(check.read(shares.getOrDefault(Math.floorMod(day, days), Set.of())));
-            repository.mark(ResticRepository.SCRUBBED_PREFIX + day);
-            markers.forEach(repository::unmark);
+            problems.addAll(check.verifyFiles(shares.getOrDefault(Math.floorMod(day, days), Set.of())));
+            repository.createMarker(ResticRepository.SCRUBBED_PREFIX + day);
+            markers.forEach(repository::deleteMarker);
             markers = Set.of(ResticRepository.SCRUBBED_PREFIX + day);
         }
         return problems;

@@ -66,13 +66,13 @@ public final class VolumeWriter implements AutoCloseable {
     private final ResticRepository repository;
     private final Target target;
     private final BlobIndex index;
-    private final ReadBack readBack;
+    private final UploadVerifier readBack;
 
     /** The sizes of the files that the backup may use. */
     private final Map<String, Long> usableFiles = new ConcurrentHashMap<>();
 
-    private final Set<String> verified;
-    private final Set<ContentHash> uploaded = ConcurrentHashMap.newKeySet();
+    private final Set<String> verifiedFiles;
+    private final Set<ContentHash> uploadedPacks = ConcurrentHashMap.newKeySet();
     private final Map<String, List<ContentHash>> indexFiles;
     private final Optional<ContentHash> parentTree;
     private volatile @Nullable ContentHash tree;
@@ -84,10 +84,10 @@ public final class VolumeWriter implements AutoCloseable {
             Predicate<String> isMarkedForDeletion) {
         this.repository = repository;
         this.target = target;
-        this.readBack = new ReadBack(repository);
+        this.readBack = new UploadVerifier(repository);
         Map<String, Long> existing = repository.list("");
         repository.initialize(existing.keySet());
-        repository.mark(ResticRepository.STARTED_PREFIX + target.time().getEpochSecond());
+        repository.createMarker(ResticRepository.STARTED_PREFIX + target.time().getEpochSecond());
 
         Inventory previous = parent.flatMap(
                         each -> repository.readInventory(each.volume().inventory()))
@@ -102,7 +102,7 @@ public final class VolumeWriter implements AutoCloseable {
                     : resuming && file.startsWith(ResticRepository.PACKS);
             if (desired
                     && ResticRepository.isContentAddressed(file)
-                    && !existing.containsKey(VolumeCheck.marker(file))
+                    && !existing.containsKey(VolumeCheck.corruptionMarker(file))
                     && !isMarkedForDeletion.test(repository.path(file))) {
                 usableFiles.put(file, size);
             }
@@ -110,7 +110,7 @@ public final class VolumeWriter implements AutoCloseable {
         boolean parentVerified = parent.filter(
                         each -> existing.containsKey(each.volume().readBackMarker()))
                 .isPresent();
-        this.verified = usableFiles.keySet().stream()
+        this.verifiedFiles = usableFiles.keySet().stream()
                 .filter(file -> previous.fileSizes().containsKey(file)
                         && (parentVerified || !previous.addedFiles().contains(file)))
                 .collect(Collectors.toSet());
@@ -140,12 +140,12 @@ public final class VolumeWriter implements AutoCloseable {
     /** Stores a pack whose hash has been checked. */
     void addPack(ContentHash id, BlobContent content) {
         withValidHeader(content, _ -> {});
-        store(ResticRepository.pack(id), content);
-        if (!index.hasPack(id) && uploaded.add(id)) {
-            readBack.add(ResticRepository.pack(id), content.size());
+        store(ResticRepository.packFile(id), content);
+        if (!index.hasPack(id) && uploadedPacks.add(id)) {
+            readBack.submit(ResticRepository.packFile(id), content.size());
             // On another thread, because the interrupt that ends a session would close the index's files.
             CompletableFuture.runAsync(
-                            () -> withValidHeader(content, blobs -> index.add(id, blobs.iterator())),
+                            () -> withValidHeader(content, blobs -> index.addPack(id, blobs.iterator())),
                             Thread::startVirtualThread)
                     .join();
         }
@@ -183,13 +183,13 @@ public final class VolumeWriter implements AutoCloseable {
             FINISH_PERMITS.release(acquired ? 1 : 0);
         }
         Set<String> files = writeIndex(packs);
-        packs.forEach(pack -> files.add(ResticRepository.pack(pack)));
+        packs.forEach(pack -> files.add(ResticRepository.packFile(pack)));
         byte[] snapshot =
                 SnapshotFile.write(repository.key(), root, target.time(), target.volume(), List.of(target.run()));
         String snapshotId = ContentHash.of(snapshot).toString();
         files.add(store(ResticRepository.SNAPSHOTS + snapshotId, BlobContent.of(snapshot)));
         usableFiles.keySet().retainAll(files);
-        files.removeAll(verified);
+        files.removeAll(verifiedFiles);
         files.removeAll(readBack.finish());
 
         StoredVolume volume = new StoredVolume(
@@ -214,11 +214,12 @@ public final class VolumeWriter implements AutoCloseable {
     }
 
     private void onDamage(ContentHash pack) {
-        repository.mark(ResticRepository.DAMAGED_PREFIX + pack);
-        if (!uploaded.contains(pack)) {
+        repository.createMarker(ResticRepository.DAMAGED_PREFIX + pack);
+        if (!uploadedPacks.contains(pack)) {
             throw new RepositoryException(
                     Reason.Abandoned,
-                    repository.path(ResticRepository.pack(pack)) + " is damaged, so the run starts again without it");
+                    repository.path(ResticRepository.packFile(pack))
+                            + " is damaged, so the run starts again without it");
         }
     }
 
@@ -268,6 +269,6 @@ public final class VolumeWriter implements AutoCloseable {
         readBack.close();
         index.close();
         usableFiles.clear();
-        verified.clear();
+        verifiedFiles.clear();
     }
 }

@@ -55,7 +55,7 @@ public final class DefaultRunReader implements RunReader {
 
     @Override
     public VolumeReader open(StoredVolume volume) {
-        return volumes.read(volume);
+        return volumes.openReader(volume);
     }
 
     @Override

@@ -128,7 +128,7 @@ public final class DefaultRunWriter implements RunWriter {
         IndexWriter.Root list = new IndexWriter(packWriter).write(sorted);
         packWriter.finish();
         ObjectNode recorded = metadata.deepCopy();
-        volumes.record(recorded);
+        volumes.writeTo(recorded);
         origin.ifPresent(
                 each -> recorded.put(Run.CLUSTER_KEY, each.cluster()).put(Run.CLUSTER_REVISION_KEY, each.revision()));
         Run run = new Run(
@@ -142,7 +142,7 @@ public final class DefaultRunWriter implements RunWriter {
                 Optional.empty());
         // The manifest may be created even if the response is lost.
         finished = true;
-        if (!documents.create(slot.manifestFile(), new Manifest(run, list, packWriter.packs()).toJson())) {
+        if (!documents.create(slot.manifestFile(), new Manifest(run, list, packWriter.referencedPacks()).toJson())) {
             finished = false;
             throw new RepositoryException(
                     Reason.Abandoned,

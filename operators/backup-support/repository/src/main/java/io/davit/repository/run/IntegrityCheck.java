@@ -28,23 +28,24 @@ public final class IntegrityCheck {
         this.volumes = volumes;
     }
 
-    public List<RepositoryException> problems() {
+    public List<RepositoryException> findCorruption() {
         List<RepositoryException> problems = new ArrayList<>(catalog.list("").problems());
         // The order matters, because runs may be committed concurrently.
-        List<RunSlot> slots = catalog.slots("");
+        List<RunSlot> slots = catalog.listSlots("");
         Map<String, Long> packs = packSizes(blobStore);
         Map<StoredVolume, RepositoryException> damaged = damagedVolumes("");
-        Parallel.map(blobStore.concurrency(), slots, slot -> problems(slot, packs, damaged))
+        Parallel.map(blobStore.concurrency(), slots, slot -> findCorruption(slot, packs, damaged))
                 .forEach(problems::addAll);
         return problems;
     }
 
     /** Returns the first lost or truncated pack of each run whose slot name has this prefix. */
     public Map<RunSlot, RepositoryException> lostPacks(String prefix) {
-        List<RunSlot> slots = catalog.slots(prefix);
+        List<RunSlot> slots = catalog.listSlots(prefix);
         Map<String, Long> packs = slots.isEmpty() ? Map.of() : packSizes(blobStore);
         Map<StoredVolume, RepositoryException> damaged = damagedVolumes(prefix);
-        return Parallel.map(blobStore.concurrency(), slots, slot -> Map.entry(slot, problems(slot, packs, damaged)))
+        return Parallel.map(
+                        blobStore.concurrency(), slots, slot -> Map.entry(slot, findCorruption(slot, packs, damaged)))
                 .stream()
                 .filter(each -> !each.getValue().isEmpty())
                 .collect(Collectors.toMap(
@@ -52,17 +53,17 @@ public final class IntegrityCheck {
     }
 
     private Map<StoredVolume, RepositoryException> damagedVolumes(String prefix) {
-        return volumes.problems(catalog.list(prefix).readable().stream()
+        return volumes.findCorruption(catalog.list(prefix).readableRuns().stream()
                 .flatMap(run -> run.volumes().stream())
                 .toList());
     }
 
-    private List<RepositoryException> problems(
+    private List<RepositoryException> findCorruption(
             RunSlot slot, Map<String, Long> packs, Map<StoredVolume, RepositoryException> damaged) {
         List<RepositoryException> problems = new ArrayList<>();
         try {
-            Manifest manifest = catalog.manifest(slot);
-            manifest.packs().forEach((id, pack) -> check(manifest.run().id(), id, pack, packs, problems));
+            Manifest manifest = catalog.readManifest(slot);
+            manifest.packs().forEach((id, pack) -> checkPack(manifest.run().id(), id, pack, packs, problems));
             manifest.run().volumes().stream()
                     .flatMap(volume -> Stream.ofNullable(damaged.get(volume)))
                     .forEach(problems::add);
@@ -78,7 +79,7 @@ public final class IntegrityCheck {
         return blobStore.list(PackId.FOLDER).stream().collect(Collectors.toMap(BlobInfo::name, BlobInfo::size));
     }
 
-    private void check(
+    private void checkPack(
             RunId run, PackId id, PackUsage pack, Map<String, Long> packs, List<RepositoryException> problems) {
         String file = id.file();
         Long size = packs.get(file);

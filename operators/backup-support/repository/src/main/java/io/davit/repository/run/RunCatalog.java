@@ -35,7 +35,7 @@ public final class RunCatalog {
             .reversed();
 
     /** The field of a verification record that holds its run's start time. */
-    private static final String STARTED = "started";
+    private static final String STARTED_FIELD = "started";
 
     private final BlobStore blobStore;
     private final EncryptedDocuments documents;
@@ -49,7 +49,7 @@ public final class RunCatalog {
     public record Listing(List<Run> runs, List<Run> runsWithCorruptVerification, List<RepositoryException> problems) {
 
         /** Returns both the intact and the doubtful runs, newest first. */
-        public List<Run> readable() {
+        public List<Run> readableRuns() {
             return Stream.concat(runs.stream(), runsWithCorruptVerification.stream())
                     .sorted(NEWEST_FIRST)
                     .toList();
@@ -64,7 +64,7 @@ public final class RunCatalog {
     /**
      * @param prefix the prefix of the slot names
      */
-    public List<RunSlot> slots(String prefix) {
+    public List<RunSlot> listSlots(String prefix) {
         return committedSlots(blobStore.list(RunSlot.MANIFESTS + prefix));
     }
 
@@ -76,14 +76,14 @@ public final class RunCatalog {
                 .toList();
     }
 
-    public Manifest manifest(RunSlot slot) {
+    public Manifest readManifest(RunSlot slot) {
         return Manifest.of(documents.read(slot.manifestFile()));
     }
 
     /** Lists the runs, newest first. */
     public Listing list(String prefix) {
         Map<RunSlot, List<String>> verified = listVerificationFiles(prefix);
-        List<RunSlot> slots = slots(prefix);
+        List<RunSlot> slots = listSlots(prefix);
         evictAllExcept(slots, verified, prefix);
         List<Run> doubtful = Collections.synchronizedList(new ArrayList<>());
         List<RepositoryException> problems = Collections.synchronizedList(new ArrayList<>());
@@ -123,13 +123,13 @@ public final class RunCatalog {
     }
 
     private Run run(RunSlot slot) {
-        return getOrLoad(runs, slot.manifestFile(), _ -> manifest(slot).run());
+        return getOrLoad(runs, slot.manifestFile(), _ -> readManifest(slot).run());
     }
 
     /** Returns the first corrupt or lost file that hides a run that may have started after this time. */
     public Optional<RepositoryException> findCorruptionAfter(String prefix, Instant time) {
         Map<RunSlot, List<String>> verified = listVerificationFiles(prefix);
-        Set<RunSlot> slots = new HashSet<>(slots(prefix));
+        Set<RunSlot> slots = new HashSet<>(listSlots(prefix));
         slots.addAll(verified.keySet());
         return slots.stream()
                 .flatMap(slot -> findCorruptionAfter(slot, verified.getOrDefault(slot, List.of()), time).stream())
@@ -160,7 +160,7 @@ public final class RunCatalog {
     /** Returns whether an orphaned verification record is the only evidence that the newest run of a series is lost. */
     public boolean indicatesLostRun(String verification) {
         return latestPossibleStart(List.of(verification))
-                .flatMap(lost -> list(RunSlot.of(verification).seriesPrefix()).readable().stream()
+                .flatMap(lost -> list(RunSlot.of(verification).seriesPrefix()).readableRuns().stream()
                         .findFirst()
                         .filter(newest -> newest.started().isBefore(lost)))
                 .isPresent();
@@ -171,8 +171,8 @@ public final class RunCatalog {
         for (String file : verified) {
             try {
                 ObjectNode json = documents.read(file);
-                return Optional.of(Instant.parse(
-                        json.path(json.has(STARTED) ? STARTED : "time").asString()));
+                return Optional.of(Instant.parse(json.path(json.has(STARTED_FIELD) ? STARTED_FIELD : "time")
+                        .asString()));
             } catch (RepositoryException e) {
                 if (e.reason() != Reason.Damaged && e.reason() != Reason.Missing) {
                     throw e;
@@ -192,17 +192,17 @@ public final class RunCatalog {
         try {
             return latestVerification(files);
         } catch (RepositoryException perhapsReplaced) {
-            return latestVerification(verifications(slot));
+            return latestVerification(verificationFiles(slot));
         }
     }
 
     private Optional<Verification> latestVerification(List<String> files) {
         return files.stream()
-                .map(file -> getOrLoad(verifications, file, this::verification))
+                .map(file -> getOrLoad(verifications, file, this::readVerification))
                 .max(BY_TIME);
     }
 
-    private List<String> verifications(RunSlot slot) {
+    private List<String> verificationFiles(RunSlot slot) {
         return blobStore.list(slot.verificationPrefix()).stream()
                 .map(BlobInfo::name)
                 .toList();
@@ -213,9 +213,9 @@ public final class RunCatalog {
      * clock.
      */
     public void recordVerification(RunSlot slot, Verification verification) {
-        List<String> before = verifications(slot);
+        List<String> before = verificationFiles(slot);
         ObjectNode json = Json.object()
-                .put(STARTED, run(slot).started().toString())
+                .put(STARTED_FIELD, run(slot).started().toString())
                 .put("time", verification.time().toString())
                 .put("passed", verification.passed())
                 .put("compared", verification.comparedCount())
@@ -234,7 +234,7 @@ public final class RunCatalog {
         before.forEach(blobStore::deleteIfAllowed);
     }
 
-    private Verification verification(String file) {
+    private Verification readVerification(String file) {
         ObjectNode json = documents.read(file);
         return new Verification(
                 Instant.parse(json.path("time").asString()),

@@ -25,11 +25,11 @@ public final class RunSlotNames {
         return ownerPrefix(series) + derivedKeys.pseudonym("series " + series, SHORT_LENGTH) + "-";
     }
 
-    public String of(RunId run) {
+    public String runPrefix(RunId run) {
         return seriesPrefix(run.series()) + derivedKeys.pseudonym("run " + run, LONG_LENGTH) + "-";
     }
 
-    public RunSlot of(RunId run, long writer) {
-        return new RunSlot(of(run) + HexFormat.of().toHexDigits(writer));
+    public RunSlot slotFor(RunId run, long writer) {
+        return new RunSlot(runPrefix(run) + HexFormat.of().toHexDigits(writer));
     }
 }

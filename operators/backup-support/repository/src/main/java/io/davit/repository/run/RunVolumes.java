@@ -21,8 +21,8 @@ public final class RunVolumes implements VolumeWriter.Listener {
     private final WriterMarker marker;
     private final Supplier<Predicate<String>> isMarkedForDeletion;
     private final Queue<VolumeWriter> writers = new ConcurrentLinkedQueue<>();
-    private final Queue<StoredVolume> finished = new ConcurrentLinkedQueue<>();
-    private final AtomicLong stored = new AtomicLong();
+    private final Queue<StoredVolume> finishedVolumes = new ConcurrentLinkedQueue<>();
+    private final AtomicLong storedBytes = new AtomicLong();
 
     /** @param isMarkedForDeletion reads which files garbage collection may delete */
     public RunVolumes(
@@ -41,12 +41,12 @@ public final class RunVolumes implements VolumeWriter.Listener {
     VolumeWriter begin(String volume, RunId id, Optional<Origin> origin, Instant started) {
         String folder = repositories.folder(
                 slot.seriesPrefix(), origin.map(Origin::cluster).orElse(""), volume);
-        Optional<VolumeWriter.Parent> parent = catalog.list(slot.seriesPrefix()).readable().stream()
+        Optional<VolumeWriter.Parent> parent = catalog.list(slot.seriesPrefix()).readableRuns().stream()
                 .flatMap(run -> run.volumes().stream()
                         .filter(each -> each.repository().equals(folder))
                         .map(each -> new VolumeWriter.Parent(each, run.started())))
                 .findFirst();
-        VolumeWriter writer = repositories.write(
+        VolumeWriter writer = repositories.beginBackup(
                 folder,
                 new VolumeWriter.Target(volume, id.toString(), slot.writerId(), started, this),
                 parent,
@@ -57,29 +57,29 @@ public final class RunVolumes implements VolumeWriter.Listener {
 
     @Override
     public void onStored(long bytes) {
-        stored.addAndGet(bytes);
+        storedBytes.addAndGet(bytes);
         marker.renew();
     }
 
     @Override
     public void onFinished(StoredVolume volume) {
-        finished.add(volume);
+        finishedVolumes.add(volume);
     }
 
     long bytes() {
-        return finished.stream().mapToLong(StoredVolume::bytes).sum();
+        return finishedVolumes.stream().mapToLong(StoredVolume::bytes).sum();
     }
 
     long storedBytes() {
-        return stored.get();
+        return storedBytes.get();
     }
 
-    void record(ObjectNode metadata) {
-        finished.forEach(volume -> volume.record(metadata));
+    void writeTo(ObjectNode metadata) {
+        finishedVolumes.forEach(volume -> volume.writeTo(metadata));
     }
 
     void onCommitted() {
-        finished.forEach(repositories::markCommitted);
+        finishedVolumes.forEach(repositories::markCommitted);
     }
 
     void close() {

@@ -33,12 +33,12 @@ final class StreamWriter implements Chunker.ChunkConsumer {
     private final ChunkListWriter list;
     private final MessageDigest digest = ContentHash.newDigest();
     private final Deque<Task> tasks = new ArrayDeque<>();
-    private CompletableFuture<Void> digested = CompletableFuture.completedFuture(null);
+    private CompletableFuture<Void> digestFuture = CompletableFuture.completedFuture(null);
     private int bytesInProgress;
     private long size;
     private @Nullable SingleChunk singleChunk;
 
-    private record Task(int size, CompletableFuture<PreparedChunk> prepared, CompletableFuture<Void> digested) {}
+    private record Task(int size, CompletableFuture<PreparedChunk> prepared, CompletableFuture<Void> digestFuture) {}
 
     private record SingleChunk(ContentHash hash, PendingChunk chunk) {}
 
@@ -78,18 +78,18 @@ final class StreamWriter implements Chunker.ChunkConsumer {
     private void start(byte[] chunk) {
         int[] cuts = remainingSplits.get() > 0 ? TarMembers.startOffsets(chunk, size) : NO_CUTS;
         remainingSplits.addAndGet(-cuts.length);
-        digested = digested.thenRunAsync(
+        digestFuture = digestFuture.thenRunAsync(
                 () -> ContentHash.update(digest, chunk, 0, chunk.length), Thread::startVirtualThread);
         tasks.add(new Task(
                 chunk.length,
                 CompletableFuture.supplyAsync(() -> packWriter.prepare(chunk, cuts), Thread::startVirtualThread),
-                digested));
+                digestFuture));
         bytesInProgress += chunk.length;
     }
 
     private void storeOldest() {
         Task task = tasks.remove();
-        task.digested().join();
+        task.digestFuture().join();
         packWriter.store(task.prepared().join()).forEach(list::add);
         bytesInProgress -= task.size();
     }

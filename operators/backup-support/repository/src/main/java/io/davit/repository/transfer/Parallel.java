@@ -22,27 +22,27 @@ public final class Parallel {
     /**
      * @return the results in input order; the first failure is thrown
      */
-    public static <T, R> List<R> map(int atOnce, List<T> values, Function<T, R> function) {
+    public static <T, R> List<R> map(int concurrency, List<T> values, Function<T, R> function) {
         return values.size() <= 1
                 ? values.stream().map(function).toList()
-                : stream(atOnce, values, function).toList();
+                : stream(concurrency, values, function).toList();
     }
 
     /** Like {@link #map}, but lazy: only the results of the concurrent tasks are held in memory. */
-    public static <T, R> Stream<R> stream(int atOnce, Collection<T> values, Function<T, R> function) {
-        return atOnce <= 1
+    public static <T, R> Stream<R> stream(int concurrency, Collection<T> values, Function<T, R> function) {
+        return concurrency <= 1
                 ? values.stream().map(function)
-                : values.stream().gather(Gatherers.mapConcurrent(atOnce, function));
+                : values.stream().gather(Gatherers.mapConcurrent(concurrency, function));
     }
 
     /** Runs an action for each value. A failure or an interrupt cancels the others, and is thrown once they have stopped. */
-    public static <T> void forEach(int atOnce, List<T> values, Consumer<T> action) {
-        if (atOnce <= 1 || values.size() <= 1) {
+    public static <T> void forEach(int concurrency, List<T> values, Consumer<T> action) {
+        if (concurrency <= 1 || values.size() <= 1) {
             values.forEach(action);
             return;
         }
         try (ExecutorService threads = Executors.newFixedThreadPool(
-                atOnce, Thread.ofPlatform().daemon().factory())) {
+                concurrency, Thread.ofPlatform().daemon().factory())) {
             CompletionService<T> results = new ExecutorCompletionService<>(threads);
             try {
                 for (T value : values) {

@@ -113,7 +113,7 @@ public final class Azurite implements AutoCloseable {
     }
 
     private BlobContainerClient client() {
-        return AzureClients.of(container("", new AzureCredentials.AccountKey(KEY)), Requests.MAX_ATTEMPTS);
+        return AzureClients.create(container("", new AzureCredentials.AccountKey(KEY)), Requests.MAX_ATTEMPTS);
     }
 
     private static void issueToken(HttpExchange exchange) throws IOException {

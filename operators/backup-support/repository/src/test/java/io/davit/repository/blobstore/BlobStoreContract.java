@@ -122,7 +122,7 @@ abstract class BlobStoreContract {
 
     @Test
     void storesARepository() {
-        KeyEncryptionKey key = KeyEncryptionKey.of(KeyEncryptionKey.random());
+        KeyEncryptionKey key = KeyEncryptionKey.of(KeyEncryptionKey.generateKeyBytes());
         Instant[] now = {Instant.parse("2026-12-21T01:00:00Z")};
         byte[] large = new byte[5 << 20];
         new Random(5).nextBytes(large);
@@ -130,7 +130,7 @@ abstract class BlobStoreContract {
         RunId tuesday = new RunId("shop/nightly", "tuesday");
         Repository repository = Repository.open(newBlobStore(), key, () -> now[0]);
         for (RunId id : List.of(monday, tuesday)) {
-            try (RunWriter writer = repository.begin(id)) {
+            try (RunWriter writer = repository.beginRun(id)) {
                 writer.add("large", large);
                 writer.add("small", id.name().getBytes(UTF_8));
                 writer.commit(Json.object());

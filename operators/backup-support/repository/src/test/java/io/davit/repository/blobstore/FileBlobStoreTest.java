@@ -56,9 +56,9 @@ class FileBlobStoreTest extends BlobStoreContract {
     void aLinkWhoseResponseWasLostSucceeds() throws IOException {
         Path unfinished = Files.write(directory.resolve("unfinished"), new byte[1]);
         Path target = Files.createLink(directory.resolve("target"), unfinished);
-        assertThat(FileBlobStore.publish(unfinished, target)).isTrue();
+        assertThat(FileBlobStore.linkIfAbsent(unfinished, target)).isTrue();
         Path other = Files.write(directory.resolve("other"), new byte[1]);
-        assertThat(FileBlobStore.publish(other, target)).isFalse();
+        assertThat(FileBlobStore.linkIfAbsent(other, target)).isFalse();
     }
 
     @Test
@@ -73,6 +73,7 @@ class FileBlobStoreTest extends BlobStoreContract {
     @Test
     void reportsAFullDiskAsNoSpace() {
         IOException full = new IOException("No space left on device");
-        assertThat(FileBlobStore.failure("write", directory, full).reason()).isEqualTo(Reason.NoSpace);
+        assertThat(FileBlobStore.translateException("write", directory, full).reason())
+                .isEqualTo(Reason.NoSpace);
     }
 }

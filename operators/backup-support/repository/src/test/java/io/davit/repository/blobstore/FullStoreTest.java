@@ -54,14 +54,14 @@ class FullStoreTest {
     }
 
     private static void overfill(BlobStore store, String remedy) {
-        try (Repository repository =
-                Repository.open(store, KeyEncryptionKey.of(KeyEncryptionKey.random()), InstantSource.system())) {
+        try (Repository repository = Repository.open(
+                store, KeyEncryptionKey.of(KeyEncryptionKey.generateKeyBytes()), InstantSource.system())) {
             byte[] monday = backUp(repository, "monday", 100_000);
 
             assertFails(Reason.NoSpace, () -> backUp(repository, "tuesday", 2 * CAPACITY))
                     .hasMessageContaining(remedy);
 
-            assertThat(repository.problems()).isEmpty();
+            assertThat(repository.findCorruption()).isEmpty();
             assertThat(repository.runs()).hasSize(1);
             try (RunReader reader = repository.read(new RunId("shop/nightly", "monday"))) {
                 assertThat(reader.entries().map(reader::read)).containsExactly(monday);
@@ -72,7 +72,7 @@ class FullStoreTest {
     private static byte[] backUp(Repository repository, String name, int size) {
         byte[] content = new byte[size];
         new Random(size).nextBytes(content);
-        try (RunWriter writer = repository.begin(new RunId("shop/nightly", name))) {
+        try (RunWriter writer = repository.beginRun(new RunId("shop/nightly", name))) {
             writer.add("data", content);
             writer.commit(Json.object());
         }

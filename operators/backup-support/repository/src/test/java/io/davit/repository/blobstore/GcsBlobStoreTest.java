@@ -172,7 +172,7 @@ class GcsBlobStoreTest extends ObjectStoreContract {
     }
 
     @Test
-    void aKeyCannotNameAFileToRead() throws IOException {
+    void rejectsAWorkloadIdentityConfigAsAServiceAccountKey() throws IOException {
         String configuration =
                 Files.readString(server.workloadIdentity(directory, FakeGcsServer.SERVICE_ACCOUNT_TOKEN));
         assertThatIllegalArgumentException()

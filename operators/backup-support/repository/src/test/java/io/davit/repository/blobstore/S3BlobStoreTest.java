@@ -38,13 +38,13 @@ class S3BlobStoreTest extends ObjectStoreContract {
 
     @Test
     void aPrefixMayStartWithASlash() {
-        KeyEncryptionKey key = KeyEncryptionKey.of(KeyEncryptionKey.random());
+        KeyEncryptionKey key = KeyEncryptionKey.of(KeyEncryptionKey.generateKeyBytes());
         Repository.open(new S3BlobStore(server.bucket().withPrefix("/west")), key, InstantSource.system())
                 .close();
         for (String prefix : List.of("/west", "west", "west/")) {
             try (Repository repository = Repository.openExisting(
                     new S3BlobStore(server.bucket().withPrefix(prefix)), key, InstantSource.system())) {
-                assertThat(repository.problems()).isEmpty();
+                assertThat(repository.findCorruption()).isEmpty();
             }
         }
     }

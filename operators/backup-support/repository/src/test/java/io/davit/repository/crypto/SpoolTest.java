@@ -36,7 +36,7 @@ class SpoolTest {
     }
 
     @Test
-    void needsItsDirectoryOnlyForLargeData(@TempDir Path directory) {
+    void spillsOnlyLargeDataToDisk(@TempDir Path directory) {
         Path missing = directory.resolve("missing");
         try (Spool spool = new Spool(missing)) {
             assertThat(spool.add(content(0)).get()).isEqualTo(content(0));

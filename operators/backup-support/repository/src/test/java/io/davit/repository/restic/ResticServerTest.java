@@ -70,7 +70,7 @@ class ResticServerTest {
     }
 
     private String pack(String file) {
-        return "data/" + ResticRepository.id(location.packOf(file));
+        return "data/" + ResticRepository.parseId(location.packOf(file));
     }
 
     private static int status(ResticSession session, String method, String path) throws Exception {

@@ -67,7 +67,7 @@ final class SampleLocation {
     };
 
     final Repository repository = Repository.open(store, KEY, () -> now);
-    private final DerivedKeys keys = new DerivedKeys(new KeyFiles(store).open(KEY));
+    private final DerivedKeys keys = new DerivedKeys(new KeyFiles(store).unwrapRepositoryKey(KEY));
     final ResticRepository restic = new ResticRepository(
             store,
             keys,
@@ -78,7 +78,7 @@ final class SampleLocation {
 
     RunWriter begin(String name) {
         now = now.plusSeconds(60);
-        return repository.begin(new RunId(SERIES, name));
+        return repository.beginRun(new RunId(SERIES, name));
     }
 
     /** Stores a verified run of files whose content is their name. */
@@ -112,7 +112,7 @@ final class SampleLocation {
         try (RepositoryView view = writer.view()) {
             for (String file : files) {
                 if (!packs.containsKey(file)
-                        || view.find("data/" + ResticRepository.id(packOf(file)))
+                        || view.find("data/" + ResticRepository.parseId(packOf(file)))
                                 .isEmpty()) {
                     addBlob(writer, file, false);
                 }
@@ -141,7 +141,7 @@ final class SampleLocation {
         pack.add(new Blob(ContentHash.of(plain), tree, 0, stored.length, plain.length), stored);
         byte[] file = pack.finish(restic.key());
         writer.addPack(ContentHash.of(file), BlobContent.of(file));
-        packs.put(content, restic.path(ResticRepository.pack(ContentHash.of(file))));
+        packs.put(content, restic.path(ResticRepository.packFile(ContentHash.of(file))));
         return ContentHash.of(plain);
     }
 

@@ -93,7 +93,7 @@ class VolumeRepositoriesTest {
 
         location.flipBit("b");
         location.verify(run, true);
-        assertThat(repository.problems()).isEmpty();
+        assertThat(repository.findCorruption()).isEmpty();
     }
 
     @Test
@@ -115,7 +115,7 @@ class VolumeRepositoriesTest {
         try (RunWriter writer = location.begin("second")) {
             VolumeWriter volume = location.upload(writer, "reused", "new");
             repository.delete(first.id());
-            assertThat(repository.collectGarbage().marked()).isPositive();
+            assertThat(repository.collectGarbage().markedFiles()).isPositive();
             volume.finish(0);
             location.commit(writer);
         }
@@ -123,7 +123,7 @@ class VolumeRepositoriesTest {
         location.backUp("third", "new");
         location.collectDaily(3);
 
-        assertThat(repository.problems()).isEmpty();
+        assertThat(repository.findCorruption()).isEmpty();
         assertThat(location.packOf("new")).isEqualTo(uploaded);
         assertThat(location.store.files).doesNotContainKey(location.packOf("removed"));
     }
@@ -145,7 +145,7 @@ class VolumeRepositoriesTest {
         location.store.files.keySet().removeIf(file -> file.startsWith(location.restic.path(lost)));
         location.collectDaily(3);
 
-        assertThat(repository.problems()).singleElement().asString().contains(lost);
+        assertThat(repository.findCorruption()).singleElement().asString().contains(lost);
         assertThat(list(run)).containsExactly("", "a", "b");
         assertThat(location.store.files).containsKey(location.packOf("a"));
     }

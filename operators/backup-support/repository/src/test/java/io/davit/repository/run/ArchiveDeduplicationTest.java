@@ -49,14 +49,14 @@ class ArchiveDeduplicationTest {
     };
     private Instant now = Instant.parse("2026-12-01T01:00:00Z");
     private final Repository repository =
-            Repository.open(store, KeyEncryptionKey.of(KeyEncryptionKey.random()), () -> now);
+            Repository.open(store, KeyEncryptionKey.of(KeyEncryptionKey.generateKeyBytes()), () -> now);
 
     /** Larger than the largest chunk. */
     private final SampleArchive archive = new SampleArchive(2200);
 
     private Run backUp() {
         now = now.plus(Duration.ofDays(1));
-        try (RunWriter writer = repository.begin(new RunId("shop/nightly", "run-" + now.getEpochSecond()))) {
+        try (RunWriter writer = repository.beginRun(new RunId("shop/nightly", "run-" + now.getEpochSecond()))) {
             writer.add("volume", archive.bytes());
             return writer.commit(Json.object());
         }
@@ -96,7 +96,7 @@ class ArchiveDeduplicationTest {
         repository.collectGarbage(Duration.ZERO);
         repository.collectGarbage(Duration.ZERO);
 
-        assertThat(repository.problems()).isEmpty();
+        assertThat(repository.findCorruption()).isEmpty();
         assertRestores(third, archive.bytes());
     }
 
@@ -135,7 +135,7 @@ class ArchiveDeduplicationTest {
         IndexReader reader = new PackFixture().write(archive.bytes(), 1);
 
         AtomicInteger chunks = new AtomicInteger();
-        reader.visit((_, _) -> chunks.incrementAndGet());
+        reader.visitChunks((_, _) -> chunks.incrementAndGet());
 
         assertThat(chunks).hasValueBetween(Chunker.MIN_SIZE / SampleArchive.MEMBER_SIZE, 1000);
         assertThat(reader.open(reader.entries().next())).hasBinaryContent(archive.bytes());
@@ -152,7 +152,7 @@ class ArchiveDeduplicationTest {
         InputStream content =
                 new SequenceInputStream(new ByteArrayInputStream(new SampleArchive(14_000).bytes()), failing);
 
-        try (RunWriter writer = repository.begin(new RunId("shop/nightly", "failed"))) {
+        try (RunWriter writer = repository.beginRun(new RunId("shop/nightly", "failed"))) {
             assertThatThrownBy(() -> writer.add("volume", content)).hasMessage("tar failed");
             assertThat(writer.storedBytes()).isPositive();
         }
@@ -177,7 +177,7 @@ class ArchiveDeduplicationTest {
                 packs.finish();
                 stored += packs.storedBytes();
                 chunkIndex = new ChunkIndex();
-                new IndexReader(new BlockReader(store, keys), root).visit(chunkIndex::add);
+                new IndexReader(new BlockReader(store, keys), root).visitChunks(chunkIndex::add);
                 return new IndexReader(new BlockReader(store, keys), root);
             } catch (IOException e) {
                 throw new AssertionError(e);

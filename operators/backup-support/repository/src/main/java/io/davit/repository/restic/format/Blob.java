@@ -12,11 +12,11 @@ import java.security.MessageDigest;
 /**
  * A chunk of a file, or a directory listing, in a pack.
  *
- * @param tree whether it is a directory listing
+ * @param isTree whether it is a directory listing
  * @param length its size in the pack
  * @param uncompressedLength zero if it is not compressed
  */
-public record Blob(ContentHash id, boolean tree, int offset, int length, int uncompressedLength) {
+public record Blob(ContentHash id, boolean isTree, int offset, int length, int uncompressedLength) {
 
     /** The size of restic's largest chunks. Only trees can be larger, and those are decompressed as streams. */
     static final int MAX_CHUNK_SIZE = 8 << 20;
@@ -28,7 +28,7 @@ public record Blob(ContentHash id, boolean tree, int offset, int length, int unc
         if (offset < 0
                 || length < ResticKey.OVERHEAD_BYTES
                 || uncompressedLength < 0
-                || (!tree && (uncompressedLength > MAX_CHUNK_SIZE || length > MAX_CHUNK_SIZE + MAX_CHUNK_SIZE / 8))) {
+                || (!isTree && (uncompressedLength > MAX_CHUNK_SIZE || length > MAX_CHUNK_SIZE + MAX_CHUNK_SIZE / 8))) {
             throw new FormatException("blob " + id + " has an invalid size");
         }
     }

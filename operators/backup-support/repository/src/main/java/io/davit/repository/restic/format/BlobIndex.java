@@ -38,7 +38,7 @@ public final class BlobIndex implements AutoCloseable {
     private int count;
 
     /** Adds a pack. A blob that is in several packs is found in the first. */
-    public synchronized Pack add(ContentHash id, Iterator<Blob> blobs) {
+    public synchronized Pack addPack(ContentHash id, Iterator<Blob> blobs) {
         int first = count;
         blobs.forEachRemaining(this::append);
         packIds.add(id);
@@ -49,7 +49,7 @@ public final class BlobIndex implements AutoCloseable {
     private void append(Blob blob) {
         entry(count)
                 .put(blob.id().bytes())
-                .putInt(blob.tree() ? 1 : 0)
+                .putInt(blob.isTree() ? 1 : 0)
                 .putInt(blob.offset())
                 .putInt(blob.length())
                 .putInt(blob.uncompressedLength())
@@ -65,19 +65,19 @@ public final class BlobIndex implements AutoCloseable {
 
     private void insert(int number) {
         Blob blob = blob(number);
-        ByteBuffer slot = slot(blob.id(), blob.tree());
+        ByteBuffer slot = findSlot(blob.id(), blob.isTree());
         if (slot.getInt(0) == 0) {
             slot.putInt(0, number + 1);
         }
     }
 
-    private ByteBuffer slot(ContentHash id, boolean tree) {
+    private ByteBuffer findSlot(ContentHash id, boolean tree) {
         long hash = (((id.first() * multiplier + id.second()) * multiplier + id.third()) * multiplier + id.fourth())
                 * multiplier;
         for (long at = hash >>> (Long.SIZE - tableBits); ; at++) {
             ByteBuffer slot = table.slice(at * Integer.BYTES, Integer.BYTES);
             Blob occupant = slot.getInt(0) == 0 ? null : blob(slot.getInt(0) - 1);
-            if (occupant == null || (occupant.tree() == tree && occupant.id().equals(id))) {
+            if (occupant == null || (occupant.isTree() == tree && occupant.id().equals(id))) {
                 return slot;
             }
         }
@@ -85,7 +85,7 @@ public final class BlobIndex implements AutoCloseable {
 
     /** Returns the number of a blob, or {@link #ABSENT}. */
     public synchronized int find(ContentHash id, boolean tree) {
-        return slot(id, tree).getInt(0) - 1;
+        return findSlot(id, tree).getInt(0) - 1;
     }
 
     public synchronized Blob blob(int number) {

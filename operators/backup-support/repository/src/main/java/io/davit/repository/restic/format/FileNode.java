@@ -62,7 +62,7 @@ public final class FileNode {
                 case "device_id" -> fileSystem = json.getNumberValue().toString();
                 case "links" -> linkCount = json.getLongValue();
                 case "device" -> device = json.getNumberValue().longValue();
-                case "linktarget" -> linkTarget = RawNames.of(json.getString());
+                case "linktarget" -> linkTarget = RawNames.fromText(json.getString());
                 case "linktarget_raw" -> linkTarget = readBase64(json);
                 case "extended_attributes" -> readAttributes(json);
                 case "content" -> readChunks(json, index);
@@ -94,7 +94,7 @@ public final class FileNode {
         attributes.clear();
         if (json.isExpectedStartArrayToken()) {
             for (int bytes = 0; json.nextToken() == JsonToken.START_OBJECT; json.nextToken()) {
-                String name = RawNames.of(JsonFiles.seek(json, "name").getString());
+                String name = RawNames.fromText(JsonFiles.seek(json, "name").getString());
                 String value = readBase64(JsonFiles.seek(json, "value"));
                 attributes.put(name, value);
                 bytes += name.length() + value.length() + Long.SIZE;

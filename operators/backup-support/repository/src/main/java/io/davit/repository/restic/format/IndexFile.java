@@ -52,7 +52,7 @@ public final class IndexFile {
     private static void write(JsonGenerator json, Blob blob) {
         json.writeStartObject()
                 .writeStringProperty("id", blob.id().toString())
-                .writeStringProperty("type", blob.tree() ? "tree" : "data")
+                .writeStringProperty("type", blob.isTree() ? "tree" : "data")
                 .writeNumberProperty("offset", blob.offset())
                 .writeNumberProperty("length", blob.length())
                 .writeNumberProperty("uncompressed_length", blob.uncompressedLength())
@@ -69,7 +69,7 @@ public final class IndexFile {
                 packs.add(pack);
                 JsonFiles.seek(json, "blobs");
                 if (desired.test(pack)) {
-                    index.add(
+                    index.addPack(
                             pack,
                             Stream.generate(json::nextToken)
                                     .takeWhile(JsonToken.START_OBJECT::equals)

@@ -26,7 +26,7 @@ public final class PackFile {
     public void add(Blob blob, byte[] stored) {
         boolean compressed = blob.uncompressedLength() > 0;
         ByteBuffer entry = littleEndian(new byte[MAX_ENTRY_SIZE])
-                .put((byte) ((blob.tree() ? TREE : 0) | (compressed ? COMPRESSED : 0)))
+                .put((byte) ((blob.isTree() ? TREE : 0) | (compressed ? COMPRESSED : 0)))
                 .putInt(stored.length);
         if (compressed) {
             entry.putInt(blob.uncompressedLength());

@@ -8,12 +8,12 @@ import java.util.HexFormat;
 /** File names as strings with one character for each byte, because they need not be valid UTF-8. */
 final class RawNames {
 
-    private static final String ESCAPES = "abfnrtv\\\"";
-    private static final String ESCAPED = "\007\b\f\n\r\t\013\\\"";
+    private static final String ESCAPE_LETTERS = "abfnrtv\\\"";
+    private static final String ESCAPED_CHARACTERS = "\007\b\f\n\r\t\013\\\"";
 
     private RawNames() {}
 
-    static String of(String text) {
+    static String fromText(String text) {
         return new String(text.getBytes(UTF_8), ISO_8859_1);
     }
 
@@ -23,7 +23,7 @@ final class RawNames {
 
     /** Reverses Go's {@code strconv.Quote}, with which restic stores names. */
     static String unquote(String quoted) {
-        String in = of(quoted);
+        String in = fromText(quoted);
         StringBuilder raw = new StringBuilder();
         for (int at = 0; at < in.length(); ) {
             char next = in.charAt(at++);
@@ -38,9 +38,10 @@ final class RawNames {
                 case 'U' -> 8;
                 default -> 0;
             };
-            int code =
-                    digits == 0 ? ESCAPED.charAt(ESCAPES.indexOf(kind)) : HexFormat.fromHexDigits(in, at, at + digits);
-            raw.append(digits > 2 ? of(Character.toString(code)) : Character.toString(code));
+            int code = digits == 0
+                    ? ESCAPED_CHARACTERS.charAt(ESCAPE_LETTERS.indexOf(kind))
+                    : HexFormat.fromHexDigits(in, at, at + digits);
+            raw.append(digits > 2 ? fromText(Character.toString(code)) : Character.toString(code));
             at += digits;
         }
         return raw.toString();

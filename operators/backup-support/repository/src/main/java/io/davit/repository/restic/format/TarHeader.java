@@ -51,9 +51,9 @@ final class TarHeader {
                 addRecord("SCHILY.xattr." + key.replace("%", "%25").replace("=", "%3D"), value));
         int end = BLOCK_SIZE + records.length() + padding(records.length());
         return ByteBuffer.allocate(end + BLOCK_SIZE)
-                .put(block("PaxHeader", 'x', "", records.length(), 0))
+                .put(encodeBlock("PaxHeader", 'x', "", records.length(), 0))
                 .put(records.toString().getBytes(ISO_8859_1))
-                .put(end, block(name, type, link, size, Math.max(0, time.getEpochSecond())))
+                .put(end, encodeBlock(name, type, link, size, Math.max(0, time.getEpochSecond())))
                 .array();
     }
 
@@ -68,40 +68,40 @@ final class TarHeader {
         records.append(rest.length() + Integer.toString(estimate).length()).append(rest);
     }
 
-    private byte[] block(String path, char type, String link, long size, long seconds) {
+    private byte[] encodeBlock(String path, char type, String link, long size, long seconds) {
         long major = ((node.device >>> 8) & 0xfff) | ((node.device >>> 32) & 0xfffff000L);
         long minor = (node.device & 0xff) | ((node.device >>> 12) & 0xffffff00L);
         ByteBuffer block = ByteBuffer.allocate(BLOCK_SIZE)
-                .put(text(path, NAME_LENGTH))
-                .put(number(node.mode(), 8))
-                .put(number(node.uid(), 8))
-                .put(number(node.gid(), 8))
-                .put(number(size, 12))
-                .put(number(seconds, 12))
-                .put(text(" ".repeat(8), 8))
+                .put(encodeText(path, NAME_LENGTH))
+                .put(encodeNumber(node.mode(), 8))
+                .put(encodeNumber(node.uid(), 8))
+                .put(encodeNumber(node.gid(), 8))
+                .put(encodeNumber(size, 12))
+                .put(encodeNumber(seconds, 12))
+                .put(encodeText(" ".repeat(8), 8))
                 .put((byte) type)
-                .put(text(link, NAME_LENGTH))
-                .put(text("ustar", 6))
-                .put(text("00", 2))
+                .put(encodeText(link, NAME_LENGTH))
+                .put(encodeText("ustar", 6))
+                .put(encodeText("00", 2))
                 .put(new byte[64])
-                .put(number(major, 8))
-                .put(number(minor, 8));
+                .put(encodeNumber(major, 8))
+                .put(encodeNumber(minor, 8));
         int checksum = 0;
         for (byte each : block.array()) {
             checksum += each & 0xff;
         }
-        return block.put(CHECKSUM_OFFSET, number(checksum, 7)).array();
+        return block.put(CHECKSUM_OFFSET, encodeNumber(checksum, 7)).array();
     }
 
-    private static byte[] text(String raw, int length) {
+    private static byte[] encodeText(String raw, int length) {
         return Arrays.copyOf(raw.getBytes(ISO_8859_1), length);
     }
 
     /** Uses octal digits if they fit, and otherwise base 256. */
-    private static byte[] number(long value, int length) {
+    private static byte[] encodeNumber(long value, int length) {
         String octal = Long.toOctalString(value);
         if (octal.length() < length) {
-            return text("0".repeat(length - 1 - octal.length()) + octal, length);
+            return encodeText("0".repeat(length - 1 - octal.length()) + octal, length);
         }
         return ByteBuffer.allocate(length)
                 .putLong(length - Long.BYTES, value)

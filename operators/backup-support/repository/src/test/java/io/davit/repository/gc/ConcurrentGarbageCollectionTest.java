@@ -38,10 +38,10 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Writers, collections and deletions in many orders, request by request, some of them killed, frozen or with a wrong clock. */
 @Tag("e2e")
-class CollectionOrderTest {
+class ConcurrentGarbageCollectionTest {
 
     private static final int INTERLEAVINGS = Integer.getInteger("davit.repository.orders", 75);
-    private static final KeyEncryptionKey KEY = KeyEncryptionKey.of(KeyEncryptionKey.random());
+    private static final KeyEncryptionKey KEY = KeyEncryptionKey.of(KeyEncryptionKey.generateKeyBytes());
     private static final Instant START = Instant.parse("2026-12-21T01:00:00Z");
 
     private final InMemoryBlobStore store = new InMemoryBlobStore();
@@ -116,8 +116,8 @@ class CollectionOrderTest {
         }
     }
 
-    private Repository open(BlobStore blobStore, Duration wrong) {
-        return Repository.open(blobStore, KEY, () -> now.plus(wrong));
+    private Repository open(BlobStore blobStore, Duration skew) {
+        return Repository.open(blobStore, KEY, () -> now.plus(skew));
     }
 
     private static Duration clockSkew(Random random) {
@@ -125,9 +125,9 @@ class CollectionOrderTest {
     }
 
     /** Two of the contents are those of other runs. */
-    private void write(BlobStore blobStore, Duration wrong, int number, Random random) {
+    private void write(BlobStore blobStore, Duration skew, int number, Random random) {
         RunId id = new RunId("shop/nightly", Integer.toString(number % 10));
-        try (RunWriter writer = open(blobStore, wrong).begin(id)) {
+        try (RunWriter writer = open(blobStore, skew).beginRun(id)) {
             writer.add("a", ("content " + random.nextInt(3)).getBytes(UTF_8));
             for (int times = random.nextInt(8); times > 0; times--) {
                 blobStore.list("takes its time/");
@@ -155,7 +155,7 @@ class CollectionOrderTest {
 
     private void assertThatNothingIsLost() {
         Repository repository = open(store, Duration.ZERO);
-        assertThat(repository.problems()).isEmpty();
+        assertThat(repository.findCorruption()).isEmpty();
         Set<RunId> ids = new HashSet<>();
         for (Run run : repository.runs()) {
             assertThat(ids.add(run.id())).as("%s is there once", run.id()).isTrue();
@@ -178,10 +178,12 @@ class CollectionOrderTest {
         }
         assertThatNothingIsLost();
         Set<String> required = new HashSet<>();
-        EncryptedDocuments documents = new EncryptedDocuments(store, new DerivedKeys(new KeyFiles(store).open(KEY)));
+        EncryptedDocuments documents =
+                new EncryptedDocuments(store, new DerivedKeys(new KeyFiles(store).unwrapRepositoryKey(KEY)));
         RunCatalog catalog = new RunCatalog(store, documents);
-        catalog.slots("")
-                .forEach(slot -> catalog.manifest(slot).packs().keySet().forEach(pack -> required.add(pack.file())));
+        catalog.listSlots("")
+                .forEach(
+                        slot -> catalog.readManifest(slot).packs().keySet().forEach(pack -> required.add(pack.file())));
         assertThat(store.list(PackId.FOLDER)).extracting(BlobInfo::name).containsExactlyInAnyOrderElementsOf(required);
         assertThat(store.list(RunSlot.MARKERS)).isEmpty();
         assertThat(store.list(UnreferencedPacks.FOLDER)).isEmpty();

@@ -23,7 +23,7 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
-class ContentsTest {
+class LargeEntryTest {
 
     private final InMemoryBlobStore blobStore = new InMemoryBlobStore();
     private final DerivedKeys derivedKeys = new DerivedKeys(new byte[KeyEncryptionKey.LENGTH]);
@@ -61,7 +61,7 @@ class ContentsTest {
 
         IndexReader indexReader = new IndexReader(new BlockReader(blobStore, derivedKeys), list);
         Map<ContentHash, ChunkLocation> visited = new HashMap<>();
-        indexReader.visit(visited::put);
+        indexReader.visitChunks(visited::put);
         assertThat(visited).containsAllEntriesOf(written).hasSize(written.size() + 1);
         assertThat(indexReader.open(large).readAllBytes()).isEqualTo(content);
     }

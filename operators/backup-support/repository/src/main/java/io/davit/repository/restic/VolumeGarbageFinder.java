@@ -16,7 +16,7 @@ import java.util.stream.Stream;
  * Finds the unreferenced files of restic repositories, for one garbage collection. The small config and key files are
  * never among them, because a new backup could not avoid their names.
  */
-public final class VolumeGarbage {
+public final class VolumeGarbageFinder {
 
     /**
      * @param files the files that no run needs
@@ -27,7 +27,7 @@ public final class VolumeGarbage {
     private final Map<String, List<BlobInfo>> folders;
     private final Function<String, ResticRepository> repositories;
 
-    VolumeGarbage(List<BlobInfo> files, Function<String, ResticRepository> repositories) {
+    VolumeGarbageFinder(List<BlobInfo> files, Function<String, ResticRepository> repositories) {
         int start = VolumeRepositories.FOLDER.length();
         this.folders = files.stream()
                 .filter(file -> file.name().indexOf('/', start) > 0)
@@ -50,7 +50,7 @@ public final class VolumeGarbage {
      * @param resumableSince interrupted backups that began earlier are given up
      */
     public Unreferenced find(Collection<StoredVolume> volumes, Map<Long, String> writers, Instant resumableSince) {
-        Map<String, List<StoredVolume>> committed = VolumeRepositories.byRepository(volumes);
+        Map<String, List<StoredVolume>> committed = VolumeRepositories.groupByRepository(volumes);
         Unreferenced unreferenced = new Unreferenced(new ArrayList<>(), new HashSet<>());
         folders.forEach((folder, listed) -> {
             ResticRepository repository = repositories.apply(folder);
@@ -74,7 +74,7 @@ public final class VolumeGarbage {
         // A marker outlives its corrupt file.
         files.stream()
                 .filter(ResticRepository::isContentAddressed)
-                .map(VolumeCheck::marker)
+                .map(VolumeCheck::corruptionMarker)
                 .filter(files::contains)
                 .toList()
                 .forEach(files::remove);

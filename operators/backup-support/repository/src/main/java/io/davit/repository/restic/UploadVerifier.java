@@ -11,13 +11,13 @@ import java.util.concurrent.TimeUnit;
  * Reads new packs back from the location while the data mover uploads the next ones. It stops at the first failure, and
  * leaves that pack and the remaining ones to the run's verification, which reports the cause.
  */
-final class ReadBack implements AutoCloseable {
+final class UploadVerifier implements AutoCloseable {
 
     private final ResticRepository repository;
     private final ThreadPoolExecutor readers;
-    private final Set<String> intact = ConcurrentHashMap.newKeySet();
+    private final Set<String> intactFiles = ConcurrentHashMap.newKeySet();
 
-    ReadBack(ResticRepository repository) {
+    UploadVerifier(ResticRepository repository) {
         int threads = VolumeCheck.concurrency(repository);
         this.repository = repository;
         this.readers = new ThreadPoolExecutor(
@@ -31,11 +31,11 @@ final class ReadBack implements AutoCloseable {
         readers.allowCoreThreadTimeOut(true);
     }
 
-    void add(String file, int size) {
+    void submit(String file, int size) {
         readers.execute(() -> {
             try {
                 VolumeCheck.requireIntact(repository, file, size);
-                intact.add(file);
+                intactFiles.add(file);
             } catch (RuntimeException e) {
                 readers.shutdown();
                 readers.getQueue().clear();
@@ -51,7 +51,7 @@ final class ReadBack implements AutoCloseable {
         } catch (InterruptedException e) {
             throw Parallel.interrupted(e);
         }
-        return intact;
+        return intactFiles;
     }
 
     @Override
