@@ -32,7 +32,7 @@ public enum ActiveHpaController {
         try {
             findings = api.list(HorizontalPodAutoscaler.class, null)
                     .filter(Canary::isCanary)
-                    .map(canary -> OwnershipCheck.finding(canary, now))
+                    .map(canary -> OwnershipCheck.inspectCanary(canary, now))
                     .collect(Collectors.toSet());
         } catch (KubernetesClientException e) {
             if (e.getCode() == 403) {

@@ -32,7 +32,7 @@ final class AutoscalerMeters implements AutoCloseable {
 
     private final MeterRegistry registry;
     private final Tags tags;
-    private final Gauge count;
+    private final Gauge countGauge;
     private final Map<Key, DesiredReplicasGauge> desiredReplicasGauges = new ConcurrentHashMap<>();
 
     /**
@@ -43,7 +43,8 @@ final class AutoscalerMeters implements AutoCloseable {
     AutoscalerMeters(MeterRegistry registry, Tags tags) {
         this.registry = registry;
         this.tags = tags;
-        this.count = Gauge.builder(METRIC_PREFIX + "num.horizontal.pod.autoscalers", desiredReplicasGauges, Map::size)
+        this.countGauge = Gauge.builder(
+                        METRIC_PREFIX + "num.horizontal.pod.autoscalers", desiredReplicasGauges, Map::size)
                 .description("HorizontalPodAutoscalers managed by this operator")
                 .tags(tags)
                 .register(registry);
@@ -57,8 +58,8 @@ final class AutoscalerMeters implements AutoCloseable {
                 .computeIfAbsent(key, this::registerGauge)
                 .replicas()
                 .set(Objects.requireNonNullElse(status.getDesiredReplicas(), 0));
-        String error = error(status);
-        Tags result = tags.and("action", error.equals("none") ? action(status) : "none", "error", error);
+        String error = errorTag(status);
+        Tags result = tags.and("action", error.equals("none") ? actionTag(status) : "none", "error", error);
         Counter.builder(METRIC_PREFIX + "reconciliations")
                 .description("HorizontalPodAutoscaler reconciliations, by action and error")
                 .tags(result)
@@ -90,13 +91,13 @@ final class AutoscalerMeters implements AutoCloseable {
         }
     }
 
-    private static String action(HorizontalPodAutoscalerStatus status) {
+    private static String actionTag(HorizontalPodAutoscalerStatus status) {
         int before = Objects.requireNonNullElse(status.getCurrentReplicas(), 0);
         int after = Objects.requireNonNullElse(status.getDesiredReplicas(), before);
         return after > before ? "scale_up" : after < before ? "scale_down" : "none";
     }
 
-    private static String error(HorizontalPodAutoscalerStatus status) {
+    private static String errorTag(HorizontalPodAutoscalerStatus status) {
         return status.getConditions().stream()
                 .filter(each -> !each.getType().equals("ScalingLimited") && "False".equals(each.getStatus()))
                 .map(HorizontalPodAutoscalerCondition::getReason)
@@ -108,7 +109,7 @@ final class AutoscalerMeters implements AutoCloseable {
 
     @Override
     public void close() {
-        registry.remove(count);
+        registry.remove(countGauge);
         desiredReplicasGauges.keySet().forEach(this::remove);
     }
 }

@@ -83,7 +83,7 @@ public final class HpaController implements Controller {
         AutoscalerMeters meters = new AutoscalerMeters(cluster.meters(), cluster.meterTags());
         cluster.onStop(meters);
         OwnershipCheck ownershipCheck = canary == null ? null : new OwnershipCheck(cluster, canary);
-        Pause pause = new Pause(cluster);
+        PauseHandler pause = new PauseHandler(cluster);
         IgnoredAnnotations ignored = new IgnoredAnnotations(cluster);
         ActiveHpaController self =
                 ownershipCheck == null ? ActiveHpaController.CONTROL_PLANE : ActiveHpaController.OPERATOR;
@@ -106,7 +106,7 @@ public final class HpaController implements Controller {
                 meters.remove(key);
                 return hpa.isEmpty() ? Result.done() : Result.requeueAfter(SYNC_PERIOD);
             }
-            if (Pause.isPaused(hpa.get())) {
+            if (PauseHandler.isPaused(hpa.get())) {
                 pause.updateStatus(hpa.get());
                 return Result.requeueAfter(SYNC_PERIOD);
             }

@@ -30,7 +30,7 @@ import org.slf4j.LoggerFactory;
 final class HpaReconciler {
 
     private static final Logger LOG = LoggerFactory.getLogger(HpaReconciler.class);
-    private static final String JSON = "application/json";
+    private static final String JSON_MEDIA_TYPE = "application/json";
     private static final String EVENT_SOURCE = "horizontal-pod-autoscaler";
 
     private final AutoscalerContext context;
@@ -43,7 +43,7 @@ final class HpaReconciler {
     private boolean scaleFailed;
 
     /** The HPA being reconciled, as last read or written. */
-    private HorizontalPodAutoscaler stored;
+    private HorizontalPodAutoscaler storedHpa;
 
     private volatile HorizontalPodAutoscalerStatus lastStatus = new HorizontalPodAutoscalerStatus();
 
@@ -52,7 +52,7 @@ final class HpaReconciler {
         this.settings = settings;
         this.uid = autoscaler.getMetadata().getUid();
         this.key = Key.of(autoscaler);
-        this.stored = autoscaler;
+        this.storedHpa = autoscaler;
         this.recording = Recording.of(autoscaler, context.cluster().now());
     }
 
@@ -78,7 +78,7 @@ final class HpaReconciler {
     /** Computes the desired replicas, scales the target, and updates the status. */
     void reconcileOnce(HorizontalPodAutoscaler autoscaler, Instant nextSync) {
         nextSyncTime = nextSync;
-        stored = autoscaler;
+        storedHpa = autoscaler;
         generation = autoscaler.getMetadata().getGeneration();
         HpaConditions hpaConditions =
                 new HpaConditions(autoscaler, context.cluster().now());
@@ -88,7 +88,7 @@ final class HpaReconciler {
         try {
             reconcileOnce(autoscaler, hpaConditions, status);
         } finally {
-            write(stored, status.withConditions(hpaConditions.conditions()));
+            writeStatusAndHistory(storedHpa, status.withConditions(hpaConditions.conditions()));
         }
     }
 
@@ -100,7 +100,7 @@ final class HpaReconciler {
         try {
             target = ScaleTarget.read(context.cluster().api(), context.restMapper(), autoscaler);
         } catch (KubernetesClientException e) {
-            warn(autoscaler, "FailedGetScale", reason(e));
+            recordWarning(autoscaler, "FailedGetScale", reason(e));
             hpaConditions.set(Condition.ableToScale(
                     false,
                     "FailedGetScale",
@@ -111,7 +111,7 @@ final class HpaReconciler {
                 true, "SucceededGetScale", "the HPA controller was able to get the target's current scale"));
         DesiredReplicas decision = decide(autoscaler, target);
         decision.conditions().forEach(hpaConditions::set);
-        decision.warnings().forEach(warning -> warn(autoscaler, warning.reason(), warning.message()));
+        decision.warnings().forEach(warning -> recordWarning(autoscaler, warning.reason(), warning.message()));
         status.withCurrentReplicas(decision.currentReplicas()).withCurrentMetrics(decision.metrics());
         if (!(decision.outcome() instanceof DesiredReplicas.Outcome.Unknown)) {
             status.withDesiredReplicas(decision.replicas());
@@ -145,12 +145,12 @@ final class HpaReconciler {
             announced.editStatus().withConditions(hpaConditions.conditions()).endStatus();
         }
         try {
-            stored = context.cluster()
+            storedHpa = context.cluster()
                     .api()
                     .send(
                             "PUT",
                             statusPath(autoscaler),
-                            JSON,
+                            JSON_MEDIA_TYPE,
                             withHistory(announced.build()),
                             HorizontalPodAutoscaler.class);
         } catch (KubernetesClientException e) {
@@ -187,7 +187,7 @@ final class HpaReconciler {
 
         @Override
         public List<String> autoscalers(List<Pod> pods) {
-            return context.selectorTracker().of(pods);
+            return context.selectorTracker().findAutoscalers(pods);
         }
     }
 
@@ -198,9 +198,9 @@ final class HpaReconciler {
             HpaConditions hpaConditions) {
         String size = "New size: %d; reason: %s".formatted(decision.replicas(), decision.reason());
         try {
-            resize(autoscaler, target, decision.replicas());
+            updateScale(autoscaler, target, decision.replicas());
         } catch (KubernetesClientException e) {
-            warn(autoscaler, "FailedRescale", size + "; error: " + reason(e));
+            recordWarning(autoscaler, "FailedRescale", size + "; error: " + reason(e));
             hpaConditions.set(Condition.ableToScale(
                     false,
                     "FailedUpdateScale",
@@ -223,7 +223,7 @@ final class HpaReconciler {
                         autoscaler.getSpec().getBehavior()));
     }
 
-    private void resize(HorizontalPodAutoscaler autoscaler, ScaleTarget target, int replicas) {
+    private void updateScale(HorizontalPodAutoscaler autoscaler, ScaleTarget target, int replicas) {
         ClusterClient api = context.cluster().api();
         try {
             target.scale(api, replicas);
@@ -236,7 +236,7 @@ final class HpaReconciler {
         }
     }
 
-    private void warn(HorizontalPodAutoscaler autoscaler, String reason, String message) {
+    private void recordWarning(HorizontalPodAutoscaler autoscaler, String reason, String message) {
         context.cluster().events().from(EVENT_SOURCE).warning(autoscaler, reason, message);
     }
 
@@ -245,7 +245,8 @@ final class HpaReconciler {
     }
 
     /** Writes the status together with the recorded history. The status changes whenever the history does. */
-    private void write(HorizontalPodAutoscaler autoscaler, HorizontalPodAutoscalerStatusBuilder status) {
+    private void writeStatusAndHistory(
+            HorizontalPodAutoscaler autoscaler, HorizontalPodAutoscalerStatusBuilder status) {
         lastStatus = status.build();
         if (lastStatus.equals(autoscaler.getStatus())) {
             return;
@@ -266,7 +267,7 @@ final class HpaReconciler {
     /** Writes the status. A conflict or deletion is ignored, because the HPA is then reconciled again. */
     static void writeStatus(ClusterClient api, HorizontalPodAutoscaler hpa) {
         try {
-            api.send("PUT", statusPath(hpa), JSON, hpa);
+            api.send("PUT", statusPath(hpa), JSON_MEDIA_TYPE, hpa);
         } catch (KubernetesClientException e) {
             if (e.getCode() != 404 && e.getCode() != 409) {
                 throw e;

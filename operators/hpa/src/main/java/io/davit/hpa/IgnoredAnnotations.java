@@ -34,20 +34,20 @@ public final class IgnoredAnnotations {
     }
 
     /** Returns a message for each annotation that has no effect while the given controller is in charge. */
-    public static List<String> of(HorizontalPodAutoscaler hpa, ActiveHpaController controller) {
+    public static List<String> warningsFor(HorizontalPodAutoscaler hpa, ActiveHpaController controller) {
         Map<String, String> annotations =
                 new TreeMap<>(Objects.requireNonNullElse(hpa.getMetadata().getAnnotations(), Map.of()));
         return annotations.entrySet().stream()
                 .filter(each -> each.getKey().startsWith(ANNOTATION_PREFIX)
                         || each.getKey().contains("." + ANNOTATION_PREFIX))
                 .filter(each -> !each.getKey().equals(Recording.HISTORY_ANNOTATION))
-                .flatMap(each -> cause(hpa, each.getKey(), each.getValue(), controller)
+                .flatMap(each -> ignoreReason(hpa, each.getKey(), each.getValue(), controller)
                         .map(cause -> "The annotation %s has no effect: %s".formatted(each.getKey(), cause))
                         .stream())
                 .toList();
     }
 
-    private static Optional<String> cause(
+    private static Optional<String> ignoreReason(
             HorizontalPodAutoscaler hpa, String key, String value, ActiveHpaController controller) {
         if (controller == ActiveHpaController.OTHER) {
             return Optional.of(
@@ -58,12 +58,13 @@ public final class IgnoredAnnotations {
                     value.equals("true") || value.equals("false"), "its value must be \"true\" or \"false\"");
         }
         if (!key.equals(DirectMetrics.SCRAPE_ANNOTATION) && !key.startsWith(DirectMetrics.QUERY_ANNOTATION_PREFIX)) {
-            return causeUnless(key.equals(Pause.ANNOTATION), "it is unknown");
+            return causeUnless(key.equals(PauseHandler.ANNOTATION), "it is unknown");
         }
         if (controller == ActiveHpaController.CONTROL_PLANE) {
             return Optional.of("only the standalone HPA operator supports it");
         }
-        List<String> metrics = hpa.getSpec().getMetrics().stream().map(Load::id).toList();
+        List<String> metrics =
+                hpa.getSpec().getMetrics().stream().map(Load::metricId).toList();
         if (key.equals(DirectMetrics.SCRAPE_ANNOTATION)) {
             return causeUnless(metrics.stream().anyMatch(id -> id.startsWith("Pods/")), "the spec has no Pods metric");
         }
@@ -78,7 +79,7 @@ public final class IgnoredAnnotations {
     }
 
     void report(HorizontalPodAutoscaler hpa, ActiveHpaController controller) {
-        Report report = new Report(hpa.getMetadata().getUid(), of(hpa, controller), cluster.now());
+        Report report = new Report(hpa.getMetadata().getUid(), warningsFor(hpa, controller), cluster.now());
         Report last = reports.get(Key.of(hpa));
         if (report.messages().isEmpty()) {
             forget(Key.of(hpa));

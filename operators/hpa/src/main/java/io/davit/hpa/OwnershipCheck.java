@@ -100,7 +100,7 @@ final class OwnershipCheck {
             }
             return;
         }
-        Finding finding = finding(canary.get(), now);
+        Finding finding = inspectCanary(canary.get(), now);
         soleController = finding == Finding.SOLE_CONTROLLER;
         otherControllerFound = finding == Finding.OTHER || finding == Finding.OUTDATED;
         switch (finding) {
@@ -127,7 +127,7 @@ final class OwnershipCheck {
         }
     }
 
-    static Finding finding(HorizontalPodAutoscaler canary, Instant now) {
+    static Finding inspectCanary(HorizontalPodAutoscaler canary, Instant now) {
         Instant since = Canary.lastReset(canary);
         if (Canary.isOverwritten(canary)) {
             return since.plus(RETRY_DELAY).isAfter(now) ? Finding.OTHER : Finding.OUTDATED;

@@ -30,7 +30,7 @@ class IgnoredAnnotationsTest {
                 spec: {metrics: [{type: External, external: {metric: {name: jobs}}}]}
                 """.formatted(key, value), HorizontalPodAutoscaler.class);
 
-        assertThat(IgnoredAnnotations.of(hpa, controller))
+        assertThat(IgnoredAnnotations.warningsFor(hpa, controller))
                 .hasSize(cause == null ? 0 : 1)
                 .allSatisfy(message -> assertThat(message).contains(key, cause));
     }

@@ -41,7 +41,7 @@ class AutoscalerConfiguration {
         }
         return new TriggerReader(
                 allowlist,
-                properties.prometheus().client(),
+                properties.prometheus().prometheusClient(),
                 sources.orderedStream().toList(),
                 properties.triggerTimeout(),
                 properties.prometheus().maxAge());

@@ -66,7 +66,7 @@ final class AutoscalersEndpoint {
             Replay replay = new Replay(api, settings, now.get());
             return api.get(HorizontalPodAutoscaler.class, namespace, name)
                     .map(autoscaler -> replay.compare(autoscaler, changes, load.equals(RECORDED) ? null : load))
-                    .map(comparison -> new WebEndpointResponse<>(comparison.svg(), SVG))
+                    .map(comparison -> new WebEndpointResponse<>(comparison.toSvg(), SVG))
                     .orElseGet(() -> new WebEndpointResponse<>(WebEndpointResponse.STATUS_NOT_FOUND));
         } catch (ReplayException | KubernetesClientException e) {
             return rejection(String.valueOf(e.getMessage()));

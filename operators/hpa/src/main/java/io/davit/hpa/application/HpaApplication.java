@@ -56,7 +56,8 @@ public class HpaApplication {
                 .orElseGet(() -> Objects.requireNonNullElse(config.getNamespace(), "default"));
         return new HpaController(
                 properties.settings(),
-                new DirectMetrics(properties.prometheus().client(), properties.scrapeTimeout(), clock::instant),
+                new DirectMetrics(
+                        properties.prometheus().prometheusClient(), properties.scrapeTimeout(), clock::instant),
                 new Key(namespace, lease));
     }
 

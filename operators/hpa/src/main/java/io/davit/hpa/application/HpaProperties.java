@@ -63,7 +63,7 @@ public record HpaProperties(
 
         /** Returns null if no server is configured. */
         @Nullable
-        Prometheus client() {
+        Prometheus prometheusClient() {
             if (url == null || url.isBlank()) {
                 return null;
             }

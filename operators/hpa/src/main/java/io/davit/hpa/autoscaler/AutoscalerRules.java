@@ -93,7 +93,7 @@ final class AutoscalerRules {
                 .or(() -> activeReason(results))
                 .orElse(null);
         String failure = results.stream()
-                .flatMap(result -> failure(result).stream())
+                .flatMap(result -> failureMessage(result).stream())
                 .findFirst()
                 .orElse(null);
         boolean isKnown = failure == null && !hasUnmeasuredPods && results.size() == inputs.size();
@@ -149,23 +149,24 @@ final class AutoscalerRules {
     }
 
     private void recordRecommendation(int count) {
-        history = history.withRecommendation(count, now, ScalingBehavior.retention(behavior, settings));
+        history = history.withRecommendation(count, now, ScalingBehavior.recommendationRetention(behavior, settings));
     }
 
-    private ScalingBehavior limits() {
+    private ScalingBehavior scalingBehavior() {
         return new ScalingBehavior(behavior, settings, history, now);
     }
 
     /** Takes the place of the HPA algorithm for an Autoscaler that has only schedules. */
     private void scaleDownTo(int min) {
         reason = "no schedule requires more";
-        int stable = explain(limits().stabilize(currentReplicas, Math.min(currentReplicas, min)));
-        replicas =
-                Math.min(spec.maxReplicas(), explain(limits().limit(currentReplicas, stable, min, spec.maxReplicas())));
+        int stable = applyLimit(scalingBehavior().stabilize(currentReplicas, Math.min(currentReplicas, min)));
+        replicas = Math.min(
+                spec.maxReplicas(),
+                applyLimit(scalingBehavior().applyLimits(currentReplicas, stable, min, spec.maxReplicas())));
         recordRecommendation(0);
     }
 
-    private int explain(LimitedReplicas limit) {
+    private int applyLimit(LimitedReplicas limit) {
         if (limit.wasApplied()) {
             adjustments.add("The scale-down stops at %d: %s.".formatted(limit.replicas(), limit.explanation()));
         }
@@ -223,11 +224,11 @@ final class AutoscalerRules {
                 .filter(index -> results.get(index) instanceof MetricResult.Proposed proposed
                         && proposed.total() != null
                         && proposed.total().value().compareTo(inputs.get(index).threshold()) > 0)
-                .mapToObj(index -> Load.id(results.get(index).spec()) + " is above its activation threshold")
+                .mapToObj(index -> Load.metricId(results.get(index).spec()) + " is above its activation threshold")
                 .findFirst();
     }
 
-    private static Optional<String> failure(MetricResult result) {
+    private static Optional<String> failureMessage(MetricResult result) {
         return switch (result) {
             case MetricResult.Failed failed ->
                 Optional.of(String.valueOf(failed.reason())
@@ -239,7 +240,7 @@ final class AutoscalerRules {
 
     /** Pods that are still starting have no metrics, and more of them would not help. */
     private boolean countsForFallback(MetricResult result) {
-        return failure(result).isPresent()
+        return failureMessage(result).isPresent()
                 && (!new Input(result.spec(), BigDecimal.ZERO).isPerPod()
                         || workload.pods().stream().anyMatch(Readiness::isPodReady));
     }
@@ -253,7 +254,7 @@ final class AutoscalerRules {
             adjustments.add("Nothing is above its activation threshold: the workload stays at zero.");
             replicas = 0;
         } else if (inactiveSince != null) {
-            Duration window = hasScaleDownBehavior() ? limits().scaleDownWindow() : Duration.ZERO;
+            Duration window = hasScaleDownBehavior() ? scalingBehavior().scaleDownWindow() : Duration.ZERO;
             boolean isWindowLonger = window.compareTo(spec.cooldownPeriod()) > 0;
             Duration left =
                     (isWindowLonger ? window : spec.cooldownPeriod()).minus(Duration.between(inactiveSince, now));
@@ -264,7 +265,8 @@ final class AutoscalerRules {
                             left.isPositive() ? "ends in " + left.toSeconds() + " s" : "has ended"));
             if (!left.isPositive()) {
                 replicas = Math.min(
-                        spec.maxReplicas(), explain(limits().limit(currentReplicas, 0, 0, spec.maxReplicas())));
+                        spec.maxReplicas(),
+                        applyLimit(scalingBehavior().applyLimits(currentReplicas, 0, 0, spec.maxReplicas())));
                 reason = "the workload has been inactive for its cooldown period";
             }
         }

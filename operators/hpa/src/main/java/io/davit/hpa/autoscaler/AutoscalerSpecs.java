@@ -3,7 +3,7 @@ package io.davit.hpa.autoscaler;
 import io.davit.crds.autoscaling.Autoscaler;
 import io.davit.crds.autoscaling.Autoscaler.Metric;
 import io.davit.crds.autoscaling.Trigger;
-import io.davit.hpa.Pause;
+import io.davit.hpa.PauseHandler;
 import io.fabric8.kubernetes.api.model.Quantity;
 import io.fabric8.kubernetes.api.model.autoscaling.v2.CrossVersionObjectReference;
 import io.fabric8.kubernetes.api.model.autoscaling.v2.ExternalMetricSource;
@@ -46,17 +46,19 @@ public final class AutoscalerSpecs {
     static List<Input> inputs(Autoscaler.Spec spec) {
         return Stream.concat(
                         orEmpty(spec.metrics()).stream()
-                                .map(each -> new Input(metric(each), threshold(each.activationThreshold()))),
+                                .map(each ->
+                                        new Input(toMetricSpec(each), thresholdOrZero(each.activationThreshold()))),
                         triggers(spec).stream()
-                                .map(each -> new Input(metric(each), threshold(each.activationThreshold()))))
+                                .map(each ->
+                                        new Input(toMetricSpec(each), thresholdOrZero(each.activationThreshold()))))
                 .toList();
     }
 
-    private static BigDecimal threshold(@Nullable Quantity threshold) {
+    private static BigDecimal thresholdOrZero(@Nullable Quantity threshold) {
         return threshold == null ? BigDecimal.ZERO : threshold.getNumericalAmount();
     }
 
-    static MetricSpec metric(Metric metric) {
+    static MetricSpec toMetricSpec(Metric metric) {
         return new MetricSpec(
                 metric.containerResource(),
                 metric.external(),
@@ -66,7 +68,7 @@ public final class AutoscalerSpecs {
                 metric.type().name());
     }
 
-    static MetricSpec metric(Trigger trigger) {
+    static MetricSpec toMetricSpec(Trigger trigger) {
         Trigger.Target target = trigger.target();
         MetricSpec metric = new MetricSpec();
         metric.setType("External");
@@ -106,7 +108,7 @@ public final class AutoscalerSpecs {
 
     /** Returns whether the Autoscaler is paused by its spec or by the annotation that also pauses an HPA. */
     public static boolean isPaused(Autoscaler autoscaler) {
-        return autoscaler.getSpec().paused() || Pause.isPaused(autoscaler);
+        return autoscaler.getSpec().paused() || PauseHandler.isPaused(autoscaler);
     }
 
     public static Duration pollingInterval(Autoscaler.Spec spec) {

@@ -36,7 +36,7 @@ public final class AutoscalerStatuses {
                 new HashMap<>(AutoscalerState.recording(before, now).load());
         loads.keySet()
                 .retainAll(AutoscalerSpecs.asHpa(spec).getMetrics().stream()
-                        .map(Load::id)
+                        .map(Load::metricId)
                         .toList());
         List<MetricStatus> metrics = List.of();
         if (measured != null) {

@@ -74,7 +74,8 @@ public final class AutoscalerValidation {
         require(
                 spec.minReplicas() > 0 || hasSchedules || !inputs.stream().allMatch(AutoscalerSpecs.Input::isPerPod),
                 "spec.minReplicas: 0 requires a trigger, a schedule, or an Object or External metric, because the metrics of pods cannot scale from zero");
-        List<String> ids = inputs.stream().map(input -> Load.id(input.spec())).toList();
+        List<String> ids =
+                inputs.stream().map(input -> Load.metricId(input.spec())).toList();
         AutoscalerSpecs.triggers(spec).stream()
                 .map(Trigger::name)
                 .distinct()
@@ -98,7 +99,7 @@ public final class AutoscalerValidation {
             case External ->
                 metric.external() != null && hasName(metric.external().getMetric());
         };
-        MetricSpec spec = AutoscalerSpecs.metric(metric);
+        MetricSpec spec = AutoscalerSpecs.toMetricSpec(metric);
         if (!isComplete || Load.target(spec) == null) {
             errors.add("%s: a metric of type %s needs the field of that type, with its names and a target"
                     .formatted(path, metric.type()));
@@ -148,7 +149,7 @@ public final class AutoscalerValidation {
     }
 
     private void validateTrigger(String path, Trigger trigger) {
-        validateTarget(path, AutoscalerSpecs.metric(trigger), trigger.activationThreshold());
+        validateTarget(path, AutoscalerSpecs.toMetricSpec(trigger), trigger.activationThreshold());
         Trigger.Kafka kafka = trigger.kafka();
         if (kafka != null) {
             validateEach(

@@ -80,7 +80,7 @@ public record DesiredReplicas(
         int current = workload.specReplicas();
         int min = Objects.requireNonNullElse(spec.getMinReplicas(), 1);
         int max = spec.getMaxReplicas();
-        Duration memory = ScalingBehavior.retention(spec.getBehavior(), settings);
+        Duration memory = ScalingBehavior.recommendationRetention(spec.getBehavior(), settings);
         ScalingHistory seeded =
                 history.recommendations().isEmpty() ? history.withRecommendation(current, now, memory) : history;
         boolean wakes = current == 0 && scaledToZero && hasMetricsWithoutPods(spec);
@@ -116,7 +116,7 @@ public record DesiredReplicas(
         }
         ScalingBehavior scalingBehavior = new ScalingBehavior(spec.getBehavior(), settings, seeded, now);
         LimitedReplicas stable = scalingBehavior.stabilize(current, highest.replicas());
-        LimitedReplicas limited = scalingBehavior.limit(current, stable.replicas(), min, max);
+        LimitedReplicas limited = scalingBehavior.applyLimits(current, stable.replicas(), min, max);
         if (wakes && limited.replicas() < min) {
             limited = LimitedReplicas.tooFewReplicas(stable.replicas(), min);
         }

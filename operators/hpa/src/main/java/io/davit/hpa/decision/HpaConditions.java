@@ -15,10 +15,10 @@ import java.util.Map;
 public final class HpaConditions {
 
     private final Map<String, HorizontalPodAutoscalerCondition> conditions = new LinkedHashMap<>();
-    private final String now;
+    private final String transitionTime;
 
     public HpaConditions(HorizontalPodAutoscaler autoscaler, Instant now) {
-        this.now = now.truncatedTo(ChronoUnit.SECONDS).toString();
+        this.transitionTime = now.truncatedTo(ChronoUnit.SECONDS).toString();
         if (autoscaler.getStatus() != null) {
             autoscaler.getStatus().getConditions().forEach(each -> conditions.put(each.getType(), each));
         }
@@ -27,7 +27,8 @@ public final class HpaConditions {
     public void set(Condition condition) {
         String status = condition.status() ? "True" : "False";
         HorizontalPodAutoscalerCondition before = conditions.get(condition.type());
-        String since = before != null && status.equals(before.getStatus()) ? before.getLastTransitionTime() : now;
+        String since =
+                before != null && status.equals(before.getStatus()) ? before.getLastTransitionTime() : transitionTime;
         conditions.put(
                 condition.type(),
                 new HorizontalPodAutoscalerCondition(

@@ -105,7 +105,8 @@ final class MetricEvaluator {
                     () -> metrics.resourceMetric(workload.namespace(), workload.selector(), resource, container),
                     "unable to get metrics for resource " + resource);
             PodGroups groups = groupPods(samples, resource);
-            Map<String, Long> requests = ofRequests ? PodRequests.of(workload.pods(), resource, container) : Map.of();
+            Map<String, Long> requests =
+                    ofRequests ? PodRequests.calculate(workload.pods(), resource, container) : Map.of();
             Proposal proposal = proposeForPods(
                     groups,
                     samples,
@@ -116,7 +117,7 @@ final class MetricEvaluator {
                     spec,
                     name,
                     proposal,
-                    status(resource, container, proposal),
+                    resourceMetricStatus(resource, container, proposal),
                     groups.classifications(),
                     samples,
                     requests,
@@ -156,9 +157,9 @@ final class MetricEvaluator {
                 : PodGroups.of(workload.pods(), samples, resource, settings, now);
     }
 
-    private static MetricStatus status(String resource, @Nullable String container, Proposal proposal) {
+    private static MetricStatus resourceMetricStatus(String resource, @Nullable String container, Proposal proposal) {
         MetricValueStatus current =
-                new MetricValueStatus(proposal.utilization(), quantity(proposal.milliValue()), null);
+                new MetricValueStatus(proposal.utilization(), toQuantity(proposal.milliValue()), null);
         return container == null
                 ? new MetricStatusBuilder()
                         .withType("Resource")
@@ -192,7 +193,7 @@ final class MetricEvaluator {
                     .withType("Pods")
                     .withNewPods()
                     .withMetric(source.getMetric())
-                    .withCurrent(new MetricValueStatus(null, quantity(proposal.milliValue()), null))
+                    .withCurrent(new MetricValueStatus(null, toQuantity(proposal.milliValue()), null))
                     .endPods()
                     .build();
             return new MetricResult.Proposed(
@@ -308,7 +309,7 @@ final class MetricEvaluator {
     }
 
     private static MetricValueStatus currentValue(MetricTarget target, Proposal proposal) {
-        Quantity measured = quantity(proposal.milliValue());
+        Quantity measured = toQuantity(proposal.milliValue());
         return target.getAverageValue() != null
                 ? new MetricValueStatus(null, measured, null)
                 : new MetricValueStatus(null, null, measured);
@@ -319,7 +320,7 @@ final class MetricEvaluator {
     }
 
     /** Returns a quantity that uses milli-units only if necessary. */
-    static Quantity quantity(long milli) {
+    static Quantity toQuantity(long milli) {
         return milli % 1000 == 0
                 ? new Quantity(Long.toString(milli / 1000))
                 : new Quantity(BigDecimal.valueOf(milli).toPlainString(), "m");

@@ -26,7 +26,7 @@ record PodGroups(Map<String, PodClassification> classifications, int readyCount)
 
     /** Decides whether a pod's sample reflects its load. */
     private interface Rule {
-        PodClassification of(Pod pod, Sample sample);
+        PodClassification classify(Pod pod, Sample sample);
     }
 
     /** Groups pods as Kubernetes does: starting pods do not count for CPU. */
@@ -50,7 +50,7 @@ record PodGroups(Map<String, PodClassification> classifications, int readyCount)
         int readyCount = 0;
         for (Pod pod : pods) {
             String name = pod.getMetadata().getName();
-            PodClassification classification = of(pod, metrics.get(name), rule);
+            PodClassification classification = classify(pod, metrics.get(name), rule);
             standings.put(name, classification);
             if (classification.group() != Group.IGNORED && isReady(pod)) {
                 readyCount++;
@@ -59,14 +59,14 @@ record PodGroups(Map<String, PodClassification> classifications, int readyCount)
         return new PodGroups(standings, readyCount);
     }
 
-    private static PodClassification of(Pod pod, @Nullable Sample sample, Rule rule) {
+    private static PodClassification classify(Pod pod, @Nullable Sample sample, Rule rule) {
         if (pod.getMetadata().getDeletionTimestamp() != null) {
             return PodClassification.DELETED;
         }
         return switch (phase(pod)) {
             case "Succeeded", "Failed" -> PodClassification.TERMINATED;
             case "Pending" -> PodClassification.PENDING;
-            default -> sample == null ? PodClassification.UNMEASURED : rule.of(pod, sample);
+            default -> sample == null ? PodClassification.UNMEASURED : rule.classify(pod, sample);
         };
     }
 
@@ -83,16 +83,16 @@ record PodGroups(Map<String, PodClassification> classifications, int readyCount)
             return PodClassification.UNKNOWN;
         }
         Instant start = Instant.parse(pod.getStatus().getStartTime());
-        Instant changed = time(ready.get().getLastTransitionTime());
+        Instant changed = parseTime(ready.get().getLastTransitionTime());
         boolean isUnready = "False".equals(ready.get().getStatus());
-        if (start.plus(settings.cpuInitialization()).isAfter(now)) {
+        if (start.plus(settings.cpuInitializationPeriod()).isAfter(now)) {
             return isUnready
                     ? PodClassification.STARTING
                     : sample.timestamp().isBefore(changed.plus(sample.window()))
                             ? PodClassification.JUST_READY
                             : PodClassification.COUNTED;
         }
-        return isUnready && start.plus(settings.initialReadiness()).isAfter(changed)
+        return isUnready && start.plus(settings.initialReadinessDelay()).isAfter(changed)
                 ? PodClassification.NEVER_READY
                 : PodClassification.COUNTED;
     }
@@ -101,7 +101,7 @@ record PodGroups(Map<String, PodClassification> classifications, int readyCount)
         if (!isReady(pod)) {
             return PodClassification.NOT_READY;
         }
-        Instant since = time(readyCondition(pod).orElseThrow().getLastTransitionTime());
+        Instant since = parseTime(readyCondition(pod).orElseThrow().getLastTransitionTime());
         return sample.timestamp().minus(sample.window()).isBefore(since.plus(WARM_UP))
                 ? PodClassification.WARMING_UP
                 : PodClassification.COUNTED;
@@ -114,7 +114,7 @@ record PodGroups(Map<String, PodClassification> classifications, int readyCount)
                         .isPresent();
     }
 
-    private static Instant time(@Nullable String text) {
+    private static Instant parseTime(@Nullable String text) {
         return text == null ? Instant.EPOCH : Instant.parse(text);
     }
 
@@ -125,15 +125,15 @@ record PodGroups(Map<String, PodClassification> classifications, int readyCount)
     }
 
     int ready() {
-        return names(Group.READY).size();
+        return podNames(Group.READY).size();
     }
 
-    List<String> unready() {
-        return names(Group.UNREADY);
+    List<String> unreadyPods() {
+        return podNames(Group.UNREADY);
     }
 
-    List<String> missing() {
-        return names(Group.MISSING);
+    List<String> podsWithoutMetrics() {
+        return podNames(Group.MISSING);
     }
 
     /** Returns whether all pods count, apart from the ignored ones. */
@@ -153,7 +153,7 @@ record PodGroups(Map<String, PodClassification> classifications, int readyCount)
         return counted;
     }
 
-    private List<String> names(Group group) {
+    private List<String> podNames(Group group) {
         List<String> names = new ArrayList<>();
         classifications.forEach((name, classification) -> {
             if (classification.group() == group) {

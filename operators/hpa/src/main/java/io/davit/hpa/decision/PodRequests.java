@@ -18,16 +18,17 @@ final class PodRequests {
     private PodRequests() {}
 
     /** @param container null for the whole pod */
-    static Map<String, Long> of(Collection<Pod> pods, String resource, @Nullable String container)
+    static Map<String, Long> calculate(Collection<Pod> pods, String resource, @Nullable String container)
             throws Metrics.MissingException {
         Map<String, Long> requests = new HashMap<>();
         for (Pod pod : pods) {
-            requests.put(pod.getMetadata().getName(), of(pod, resource, container));
+            requests.put(pod.getMetadata().getName(), calculate(pod, resource, container));
         }
         return requests;
     }
 
-    private static long of(Pod pod, String resource, @Nullable String container) throws Metrics.MissingException {
+    private static long calculate(Pod pod, String resource, @Nullable String container)
+            throws Metrics.MissingException {
         Optional<Quantity> ofPod = request(pod.getSpec().getResources(), resource);
         if (container == null && ofPod.isPresent()) {
             return Sample.toMilli(ofPod.get());

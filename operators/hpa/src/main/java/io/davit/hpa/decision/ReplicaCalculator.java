@@ -25,7 +25,7 @@ final class ReplicaCalculator {
     /** Relates the usage of pods to the target. */
     interface Usage {
 
-        Measurement of(Map<String, Long> metrics) throws Metrics.MissingException;
+        Measurement measure(Map<String, Long> metrics) throws Metrics.MissingException;
 
         /**
          * Returns the usage assumed for a pod without a metric, chosen so that it does not contribute to a scale-down.
@@ -49,7 +49,7 @@ final class ReplicaCalculator {
     static Usage utilization(Map<String, Long> requests, int target) {
         return new Usage() {
             @Override
-            public Measurement of(Map<String, Long> metrics) throws Metrics.MissingException {
+            public Measurement measure(Map<String, Long> metrics) throws Metrics.MissingException {
                 return measureUtilization(metrics, requests, target);
             }
 
@@ -90,7 +90,7 @@ final class ReplicaCalculator {
     static Usage average(long target) {
         return new Usage() {
             @Override
-            public Measurement of(Map<String, Long> metrics) {
+            public Measurement measure(Map<String, Long> metrics) {
                 long average = metrics.values().stream().reduce(0L, ReplicaCalculator::saturatedAdd) / metrics.size();
                 return new Measurement(average, target, null, average);
             }
@@ -115,10 +115,10 @@ final class ReplicaCalculator {
         if (metrics.isEmpty()) {
             throw new Metrics.MissingException("did not receive metrics for targeted pods (pods might be unready)");
         }
-        Measurement measured = usage.of(metrics);
+        Measurement measured = usage.measure(metrics);
         double ratio = measured.ratio();
-        boolean growsWhileStarting = !groups.unready().isEmpty() && ratio > 1.0;
-        if (!growsWhileStarting && groups.missing().isEmpty()) {
+        boolean growsWhileStarting = !groups.unreadyPods().isEmpty() && ratio > 1.0;
+        if (!growsWhileStarting && groups.podsWithoutMetrics().isEmpty()) {
             boolean holds = tolerances.isWithin(ratio);
             int ready = groups.ready();
             return proposal(
@@ -129,11 +129,11 @@ final class ReplicaCalculator {
                     holds ? Rule.TOLERANCE : Rule.PROPORTIONAL,
                     Map.of());
         }
-        Map<String, Long> assumptions = assumptions(groups, usage, ratio);
+        Map<String, Long> assumptions = assumedUsageByPod(groups, usage, ratio);
         metrics.putAll(assumptions);
-        double conservativeRatio = usage.of(metrics).ratio();
+        double conservativeRatio = usage.measure(metrics).ratio();
         int replicas = ceil(conservativeRatio * metrics.size());
-        Rule rule = rule(current, ratio, conservativeRatio, replicas);
+        Rule rule = selectRule(current, ratio, conservativeRatio, replicas);
         return proposal(
                 rule == Rule.PROPORTIONAL ? replicas : current,
                 measured,
@@ -143,7 +143,7 @@ final class ReplicaCalculator {
                 assumptions);
     }
 
-    private Rule rule(int current, double ratio, double conservativeRatio, int replicas) {
+    private Rule selectRule(int current, double ratio, double conservativeRatio, int replicas) {
         if (tolerances.isWithin(conservativeRatio)) {
             return Rule.TOLERANCE;
         }
@@ -157,13 +157,14 @@ final class ReplicaCalculator {
      * Returns conservative usage assumptions: pods without metrics dampen any change, and starting pods dampen a
      * scale-up.
      */
-    private static Map<String, Long> assumptions(PodGroups groups, Usage usage, double ratio) {
+    private static Map<String, Long> assumedUsageByPod(PodGroups groups, Usage usage, double ratio) {
         Map<String, Long> assumptions = new HashMap<>();
         if (ratio != 1.0) {
-            groups.missing().forEach(pod -> assumptions.put(pod, ratio < 1.0 ? usage.assumedUsage(pod) : 0L));
+            groups.podsWithoutMetrics()
+                    .forEach(pod -> assumptions.put(pod, ratio < 1.0 ? usage.assumedUsage(pod) : 0L));
         }
         if (ratio > 1.0) {
-            groups.unready().forEach(pod -> assumptions.put(pod, 0L));
+            groups.unreadyPods().forEach(pod -> assumptions.put(pod, 0L));
         }
         return assumptions;
     }
@@ -199,8 +200,8 @@ final class ReplicaCalculator {
         if (metrics.isEmpty()) {
             return proposeWhileWarmingUp(current, groups, samples, usage);
         }
-        Measurement measured = usage.of(metrics);
-        int missing = groups.missing().size();
+        Measurement measured = usage.measure(metrics);
+        int missing = groups.podsWithoutMetrics().size();
         int replicas = Math.max(1, current);
         boolean isSteady = groups.areAllCounted() && groups.readyCount() == current;
         long level = measured.value();
@@ -224,14 +225,14 @@ final class ReplicaCalculator {
             int current, PodGroups groups, Map<String, Sample> samples, Usage usage) throws Metrics.MissingException {
         Map<String, Long> all = new HashMap<>();
         samples.forEach((pod, sample) -> {
-            if (groups.unready().contains(pod)) {
+            if (groups.unreadyPods().contains(pod)) {
                 all.put(pod, sample.milliValue());
             }
         });
         if (all.isEmpty()) {
             throw new Metrics.MissingException("did not receive metrics for targeted pods (pods might be unready)");
         }
-        return proposal(current, usage.of(all), null, current, Rule.WARMING_UP, Map.of());
+        return proposal(current, usage.measure(all), null, current, Rule.WARMING_UP, Map.of());
     }
 
     /**

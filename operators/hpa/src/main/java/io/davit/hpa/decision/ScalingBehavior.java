@@ -42,12 +42,15 @@ public final class ScalingBehavior {
     }
 
     /** Returns how long recommendations must be retained. */
-    public static Duration retention(@Nullable HorizontalPodAutoscalerBehavior behavior, HpaSettings settings) {
+    public static Duration recommendationRetention(
+            @Nullable HorizontalPodAutoscalerBehavior behavior, HpaSettings settings) {
         int defaultValue = (int) settings.downscaleStabilization().toSeconds();
         return Duration.ofSeconds(
                 behavior == null
                         ? defaultValue
-                        : Math.max(window(behavior.getScaleUp(), 0), window(behavior.getScaleDown(), defaultValue)));
+                        : Math.max(
+                                stabilizationWindowSeconds(behavior.getScaleUp(), 0),
+                                stabilizationWindowSeconds(behavior.getScaleDown(), defaultValue)));
     }
 
     /** Applies the stabilization windows to prevent flapping. */
@@ -56,7 +59,9 @@ public final class ScalingBehavior {
         Recommendation recommendation = new Recommendation(now, desired);
         if (behavior == null) {
             Instant cutoff = now.minusSeconds(defaultValue);
-            Recommendation highest = recent(recommendation, each -> !each.at().isBefore(cutoff)).stream()
+            Recommendation highest = recentRecommendations(
+                            recommendation, each -> !each.at().isBefore(cutoff))
+                    .stream()
                     .max(BY_REPLICAS)
                     .orElse(recommendation);
             return highest.replicas() == desired
@@ -64,14 +69,16 @@ public final class ScalingBehavior {
                     : LimitedReplicas.scaleDownStabilized(
                             desired, highest.replicas(), explain("highest", defaultValue, highest));
         }
-        int up = window(behavior.getScaleUp(), 0);
-        int down = window(behavior.getScaleDown(), defaultValue);
-        Recommendation lowest = recent(recommendation, each -> each.at().isAfter(now.minusSeconds(up))).stream()
-                .min(BY_REPLICAS)
-                .orElse(recommendation);
-        Recommendation highest = recent(recommendation, each -> each.at().isAfter(now.minusSeconds(down))).stream()
-                .max(BY_REPLICAS)
-                .orElse(recommendation);
+        int up = stabilizationWindowSeconds(behavior.getScaleUp(), 0);
+        int down = stabilizationWindowSeconds(behavior.getScaleDown(), defaultValue);
+        Recommendation lowest =
+                recentRecommendations(recommendation, each -> each.at().isAfter(now.minusSeconds(up))).stream()
+                        .min(BY_REPLICAS)
+                        .orElse(recommendation);
+        Recommendation highest =
+                recentRecommendations(recommendation, each -> each.at().isAfter(now.minusSeconds(down))).stream()
+                        .max(BY_REPLICAS)
+                        .orElse(recommendation);
         int stable = Math.min(Math.max(current, lowest.replicas()), highest.replicas());
         return stable == desired
                 ? LimitedReplicas.stable(desired, "no conflicting recommendation within the stabilization windows")
@@ -82,7 +89,7 @@ public final class ScalingBehavior {
 
     /** Returns the scale-down stabilization window. */
     public Duration scaleDownWindow() {
-        return Duration.ofSeconds(window(behavior == null ? null : behavior.getScaleDown(), (int)
+        return Duration.ofSeconds(stabilizationWindowSeconds(behavior == null ? null : behavior.getScaleDown(), (int)
                 settings.downscaleStabilization().toSeconds()));
     }
 
@@ -95,21 +102,22 @@ public final class ScalingBehavior {
                         recommendation.at().equals(now) ? "" : ", at " + recommendation.at());
     }
 
-    private List<Recommendation> recent(Recommendation recommendation, Predicate<Recommendation> isRecent) {
+    private List<Recommendation> recentRecommendations(
+            Recommendation recommendation, Predicate<Recommendation> isRecent) {
         List<Recommendation> recent = new ArrayList<>();
         recent.add(recommendation);
         history.recommendations().stream().filter(isRecent).forEach(recent::add);
         return recent;
     }
 
-    private static int window(@Nullable HPAScalingRules rules, int fallback) {
+    private static int stabilizationWindowSeconds(@Nullable HPAScalingRules rules, int fallback) {
         return rules == null || rules.getStabilizationWindowSeconds() == null
                 ? fallback
                 : rules.getStabilizationWindowSeconds();
     }
 
     /** Applies the replica bounds and rate limits. A limit never reverses the direction of a change. */
-    public LimitedReplicas limit(int current, int desired, int min, int max) {
+    public LimitedReplicas applyLimits(int current, int desired, int min, int max) {
         if (behavior == null) {
             int limit = Math.max(2 * current, 4);
             String reason =
@@ -151,7 +159,7 @@ public final class ScalingBehavior {
         List<Bound> bounds = policies(rules, List.of(DEFAULT_PODS_POLICY, DEFAULT_PERCENT_POLICY)).stream()
                 .map(policy -> {
                     int start = start(current, policy);
-                    return bound(
+                    return policyBound(
                             policy,
                             start,
                             "Pods".equals(policy.getType())
@@ -159,14 +167,14 @@ public final class ScalingBehavior {
                                     : (int) Math.ceil(start * (1 + policy.getValue() / 100.0)));
                 })
                 .toList();
-        return select(current, rules, bounds, Comparator.comparingInt(Bound::replicas));
+        return selectBound(current, rules, bounds, Comparator.comparingInt(Bound::replicas));
     }
 
     private Bound scaleDownBound(int current, @Nullable HPAScalingRules rules) {
         List<Bound> bounds = policies(rules, List.of(DEFAULT_PERCENT_POLICY)).stream()
                 .map(policy -> {
                     int start = start(current, policy);
-                    return bound(
+                    return policyBound(
                             policy,
                             start,
                             "Pods".equals(policy.getType())
@@ -174,14 +182,14 @@ public final class ScalingBehavior {
                                     : (int) (start * (1 - policy.getValue() / 100.0)));
                 })
                 .toList();
-        return select(
+        return selectBound(
                 current, rules, bounds, Comparator.comparingInt(Bound::replicas).reversed());
     }
 
     /**
      * @param byChange orders the largest change last
      */
-    private static Bound select(
+    private static Bound selectBound(
             int current, @Nullable HPAScalingRules rules, List<Bound> bounds, Comparator<Bound> byChange) {
         Bound none = new Bound(current, "the spec's selectPolicy is Disabled");
         return switch (rules == null || rules.getSelectPolicy() == null ? "Max" : rules.getSelectPolicy()) {
@@ -191,7 +199,7 @@ public final class ScalingBehavior {
         };
     }
 
-    private static Bound bound(HPAScalingPolicy policy, int start, int replicas) {
+    private static Bound policyBound(HPAScalingPolicy policy, int start, int replicas) {
         return new Bound(
                 replicas,
                 "%d %s in %d s, from %d: %d"

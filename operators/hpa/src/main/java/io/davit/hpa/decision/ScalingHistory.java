@@ -97,15 +97,15 @@ public record ScalingHistory(List<Recommendation> recommendations, List<Change> 
 
     /** Returns the number of replicas added within the given period. */
     int replicasAdded(int seconds, Instant now) {
-        return sum(seconds, now, 1);
+        return sumReplicaChanges(seconds, now, 1);
     }
 
     /** Returns the number of replicas removed within the given period. */
     int replicasRemoved(int seconds, Instant now) {
-        return sum(seconds, now, -1);
+        return sumReplicaChanges(seconds, now, -1);
     }
 
-    private int sum(int seconds, Instant now, int sign) {
+    private int sumReplicaChanges(int seconds, Instant now, int sign) {
         Instant cutoff = now.minusSeconds(seconds);
         return changes.stream()
                 .filter(change -> change.at().isAfter(cutoff))

@@ -11,15 +11,19 @@ public record Tolerances(double up, double down) {
     public static Tolerances of(@Nullable HorizontalPodAutoscalerBehavior behavior, HpaSettings settings) {
         return behavior == null
                 ? new Tolerances(settings.tolerance(), settings.tolerance())
-                : new Tolerances(of(behavior.getScaleUp(), settings), of(behavior.getScaleDown(), settings));
+                : new Tolerances(
+                        toleranceOrDefault(behavior.getScaleUp(), settings),
+                        toleranceOrDefault(behavior.getScaleDown(), settings));
     }
 
-    private static double of(@Nullable HPAScalingRules rules, HpaSettings settings) {
-        return rules == null || rules.getTolerance() == null ? settings.tolerance() : approximate(rules.getTolerance());
+    private static double toleranceOrDefault(@Nullable HPAScalingRules rules, HpaSettings settings) {
+        return rules == null || rules.getTolerance() == null
+                ? settings.tolerance()
+                : toApproximateDouble(rules.getTolerance());
     }
 
     /** Converts with the same floating-point error as Kubernetes: 9m is 0.009000000000000001. */
-    private static double approximate(Quantity quantity) {
+    private static double toApproximateDouble(Quantity quantity) {
         long milli = Sample.toMilli(quantity);
         return milli % 1000 == 0 ? Math.floorDiv(milli, 1000) : milli * 1e-3;
     }

@@ -75,7 +75,7 @@ public final class AutoscalerDryRun {
                         spec.minReplicas(),
                         spec.maxReplicas(),
                         age,
-                        Explanation.of(decision, Tolerances.of(spec.behavior(), settings), spec.recommendOnly()),
+                        Explanation.render(decision, Tolerances.of(spec.behavior(), settings), spec.recommendOnly()),
                         describeOwner(autoscaler, conflicting));
     }
 
@@ -106,17 +106,17 @@ public final class AutoscalerDryRun {
         return AutoscalerDecision.of(
                 spec,
                 target.workload(selector ->
-                        DecisionDryRun.pods(api, autoscaler.getMetadata().getNamespace(), selector)),
+                        DecisionDryRun.listPods(api, autoscaler.getMetadata().getNamespace(), selector)),
                 new TriggerMetrics(values, new MetricsApis(api, new RestMapper(api), () -> now), now),
                 AutoscalerState.of(autoscaler.getStatus(), now),
                 settings,
                 now);
     }
 
-    /** Returns the per-pod request for each utilization target, by {@linkplain Load#id metric}. */
-    public Map<String, Long> requests(Autoscaler autoscaler) {
+    /** Returns the per-pod request for each utilization target, by {@linkplain Load#metricId metric}. */
+    public Map<String, Long> podRequests(Autoscaler autoscaler) {
         DesiredReplicas measured = decide(autoscaler, ScaleTarget.read(api, TargetOwnership.scalePath(autoscaler)))
                 .hpaDecision();
-        return DecisionDryRun.requests(AutoscalerSpecs.asHpa(autoscaler.getSpec()), measured, now);
+        return DecisionDryRun.podRequests(AutoscalerSpecs.asHpa(autoscaler.getSpec()), measured, now);
     }
 }

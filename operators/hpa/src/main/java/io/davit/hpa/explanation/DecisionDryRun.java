@@ -2,7 +2,7 @@ package io.davit.hpa.explanation;
 
 import io.davit.hpa.ActiveHpaController;
 import io.davit.hpa.IgnoredAnnotations;
-import io.davit.hpa.Pause;
+import io.davit.hpa.PauseHandler;
 import io.davit.hpa.decision.DesiredReplicas;
 import io.davit.hpa.decision.HpaConditions;
 import io.davit.hpa.decision.HpaSettings;
@@ -66,14 +66,14 @@ public final class DecisionDryRun {
                 : autoscaler;
         return "%s%nIn charge: %s.%n%s"
                 .formatted(
-                        decision(effective, !isOther),
+                        explainDecision(effective, !isOther),
                         controller.description(),
-                        IgnoredAnnotations.of(autoscaler, controller).stream()
+                        IgnoredAnnotations.warningsFor(autoscaler, controller).stream()
                                 .map("%s.%n"::formatted)
                                 .collect(Collectors.joining()));
     }
 
-    private String decision(HorizontalPodAutoscaler autoscaler, boolean canRecord) {
+    private String explainDecision(HorizontalPodAutoscaler autoscaler, boolean canRecord) {
         CrossVersionObjectReference reference = autoscaler.getSpec().getScaleTargetRef();
         String of = "%s scales %s %s".formatted(Key.of(autoscaler), reference.getKind(), reference.getName());
         ScaleTarget target;
@@ -82,8 +82,8 @@ public final class DecisionDryRun {
         } catch (KubernetesClientException e) {
             return of + ", whose scale cannot be read: " + e.getMessage() + System.lineSeparator();
         }
-        if (Pause.isPaused(autoscaler)) {
-            return "%s, but is paused by the annotation %s: nothing changes.%n".formatted(of, Pause.ANNOTATION);
+        if (PauseHandler.isPaused(autoscaler)) {
+            return "%s, but is paused by the annotation %s: nothing changes.%n".formatted(of, PauseHandler.ANNOTATION);
         }
         DesiredReplicas decision = decide(autoscaler, target);
         Tolerances tolerances = Tolerances.of(autoscaler.getSpec().getBehavior(), settings);
@@ -93,7 +93,7 @@ public final class DecisionDryRun {
                         target.replicas(),
                         autoscaler.getSpec().getMinReplicas(),
                         autoscaler.getSpec().getMaxReplicas(),
-                        Explanation.of(decision, tolerances),
+                        Explanation.render(decision, tolerances),
                         Recording.isEnabled(autoscaler) || !canRecord
                                 ? ""
                                 : "%nOnly the history in the status is available. Set the annotation %s=true to record the full history.%n"
@@ -112,16 +112,17 @@ public final class DecisionDryRun {
                 now);
     }
 
-    /** Returns the per-pod request for each utilization target, by {@linkplain Load#id metric}. */
-    public Map<String, Long> requests(HorizontalPodAutoscaler autoscaler) {
-        return requests(autoscaler.getSpec(), decide(autoscaler, ScaleTarget.read(api, restMapper, autoscaler)), now);
+    /** Returns the per-pod request for each utilization target, by {@linkplain Load#metricId metric}. */
+    public Map<String, Long> podRequests(HorizontalPodAutoscaler autoscaler) {
+        return podRequests(
+                autoscaler.getSpec(), decide(autoscaler, ScaleTarget.read(api, restMapper, autoscaler)), now);
     }
 
-    static Map<String, Long> requests(
+    static Map<String, Long> podRequests(
             HorizontalPodAutoscalerSpec spec, @Nullable DesiredReplicas decision, Instant now) {
         Map<String, Long> requests = new HashMap<>();
         for (MetricSpec metric : spec.getMetrics()) {
-            requests.put(Load.id(metric), DEFAULT_REQUEST);
+            requests.put(Load.metricId(metric), DEFAULT_REQUEST);
         }
         (decision == null ? Recording.NONE : Recording.NONE.withDecision(decision, now))
                 .load()
@@ -133,7 +134,7 @@ public final class DecisionDryRun {
         return requests;
     }
 
-    static List<Pod> pods(ClusterClient api, String namespace, LabelSelector selector) {
+    static List<Pod> listPods(ClusterClient api, String namespace, LabelSelector selector) {
         String query = "?labelSelector=" + URLEncoder.encode(LabelSelectors.format(selector), StandardCharsets.UTF_8);
         return api.list(ApiResource.of(Pod.class).path(namespace) + query, Pod.class);
     }
@@ -154,7 +155,7 @@ public final class DecisionDryRun {
 
         @Override
         public List<Pod> select(LabelSelector selector) {
-            return pods(api, autoscaler.getMetadata().getNamespace(), selector);
+            return listPods(api, autoscaler.getMetadata().getNamespace(), selector);
         }
 
         @Override

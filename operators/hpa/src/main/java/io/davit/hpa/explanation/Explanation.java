@@ -34,19 +34,19 @@ final class Explanation {
         this.tolerances = tolerances;
     }
 
-    static String of(DesiredReplicas decision, Tolerances tolerances) {
+    static String render(DesiredReplicas decision, Tolerances tolerances) {
         Explanation explanation = new Explanation(tolerances, false);
         explanation.explainSteps(decision);
-        return explanation.result("Result", decision.currentReplicas(), decision.replicas());
+        return explanation.formatResult("Result", decision.currentReplicas(), decision.replicas());
     }
 
-    static String of(AutoscalerDecision decision, Tolerances tolerances, boolean isRecommendation) {
+    static String render(AutoscalerDecision decision, Tolerances tolerances, boolean isRecommendation) {
         Explanation explanation = new Explanation(tolerances, true);
         if (decision.hpaDecision() != null) {
             explanation.explainSteps(decision.hpaDecision());
         }
         decision.adjustments().forEach(explanation::explainStep);
-        return explanation.result(
+        return explanation.formatResult(
                 isRecommendation ? "Recommendation" : "Result", decision.currentReplicas(), decision.replicas());
     }
 
@@ -68,7 +68,7 @@ final class Explanation {
         }
     }
 
-    private String result(String label, int current, int replicas) {
+    private String formatResult(String label, int current, int replicas) {
         text.append(
                 current != replicas
                         ? "%n%s: scale from %d to %s.%n".formatted(label, current, formatReplicas(replicas))
@@ -99,7 +99,7 @@ final class Explanation {
     private void explainMetric(MetricResult metricResult) {
         switch (metricResult) {
             case MetricResult.Failed failed -> {
-                explainStep(name(failed.spec()) + " is unavailable.");
+                explainStep(metricName(failed.spec()) + " is unavailable.");
                 appendLine(String.valueOf(failed.reason()));
             }
             case MetricResult.Proposed proposed -> {
@@ -111,12 +111,12 @@ final class Explanation {
         }
     }
 
-    private static String name(MetricSpec spec) {
+    private static String metricName(MetricSpec spec) {
         return "The " + spec.getType() + " metric";
     }
 
     /** Returns the name of the resource, such as {@code memory}; empty for other metric types. */
-    private static String resource(MetricSpec spec) {
+    private static String resourceName(MetricSpec spec) {
         return switch (spec.getType()) {
             case "Resource" -> spec.getResource().getName();
             case "ContainerResource" -> spec.getContainerResource().getName();
@@ -126,7 +126,7 @@ final class Explanation {
 
     private void explainCalculation(MetricResult.Proposed proposed) {
         Proposal proposal = proposed.proposal();
-        String metric = resource(proposed.spec());
+        String metric = resourceName(proposed.spec());
         Sample total = proposed.total();
         if (total != null && total.gap() != null) {
             appendLine("The value is incomplete: " + total.gap() + ".");
@@ -134,7 +134,7 @@ final class Explanation {
         if (total != null && proposal.multiplier() == 0 && proposal.rule() == Proposal.Rule.AVERAGE_VALUE) {
             appendLine("The total of %s divided by the target per pod, %s, rounded up: %d."
                     .formatted(
-                            MetricFormat.text(metric, total.milliValue()),
+                            MetricFormat.formatValue(metric, total.milliValue()),
                             formatTarget(metric, Load.target(proposed.spec())),
                             proposal.replicas()));
             return;
@@ -143,10 +143,11 @@ final class Explanation {
                 .formatted(
                         formatMeasurement(metric, proposal),
                         formatTarget(metric, Load.target(proposed.spec())),
-                        ratio(proposal.ratio())));
+                        formatRatio(proposal.ratio())));
         Double conservativeRatio = proposal.conservativeRatio();
         if (conservativeRatio != null) {
-            appendLine("Adjusted for unready pods and missing metrics, the ratio is " + ratio(conservativeRatio) + ".");
+            appendLine("Adjusted for unready pods and missing metrics, the ratio is " + formatRatio(conservativeRatio)
+                    + ".");
         }
         double last = conservativeRatio == null ? proposal.ratio() : conservativeRatio;
         appendLine(
@@ -154,16 +155,16 @@ final class Explanation {
                     case PROPORTIONAL ->
                         "%s x %d = %s, rounded up: %d."
                                 .formatted(
-                                        ratio(last),
+                                        formatRatio(last),
                                         proposal.multiplier(),
-                                        ratio(last * proposal.multiplier()),
+                                        formatRatio(last * proposal.multiplier()),
                                         proposal.replicas());
                     case AVERAGE_VALUE ->
                         "The total divided by the target per pod, rounded up: " + proposal.replicas() + ".";
                     case CAPPED -> "More replicas than partitions would be idle: " + proposal.replicas() + ".";
                     case TOLERANCE ->
                         "That is within the tolerance of %s to %s: no change."
-                                .formatted(ratio(1 - tolerances.down()), ratio(1 + tolerances.up()));
+                                .formatted(formatRatio(1 - tolerances.down()), formatRatio(1 + tolerances.up()));
                     case DIRECTION_REVERSED ->
                         "Unready pods or missing metrics could reverse the scaling direction: no change.";
                     case MISSING_METRICS -> "Safe mode does not scale down while pods have no metrics: no change.";
@@ -171,39 +172,41 @@ final class Explanation {
                 });
     }
 
-    private static String ratio(double ratio) {
-        return MetricFormat.ratio(ratio);
+    private static String formatRatio(double ratio) {
+        return MetricFormat.formatRatio(ratio);
     }
 
     private static String formatMeasurement(String metric, Proposal proposal) {
         return proposal.utilization() == null
-                ? MetricFormat.text(metric, proposal.milliValue())
+                ? MetricFormat.formatValue(metric, proposal.milliValue())
                 : proposal.utilization() + " % of requests";
     }
 
     private static String formatTarget(String metric, MetricTarget target) {
         Quantity value = target.getAverageValue() == null ? target.getValue() : target.getAverageValue();
-        return value == null ? target.getAverageUtilization() + " %" : MetricFormat.text(metric, Sample.toMilli(value));
+        return value == null
+                ? target.getAverageUtilization() + " %"
+                : MetricFormat.formatValue(metric, Sample.toMilli(value));
     }
 
     private void explainPods(MetricResult.Proposed proposed) {
         if (proposed.pods().isEmpty()) {
             return;
         }
-        String metric = resource(proposed.spec());
+        String metric = resourceName(proposed.spec());
         boolean ofRequests = !proposed.requests().isEmpty();
         TextTable textTable = new TextTable();
         textTable.add(ofRequests ? List.of("POD", "USES", "REQUESTS", "") : List.of("POD", "USES", ""));
         new TreeMap<>(proposed.pods()).forEach((pod, classification) -> {
             Sample sample = proposed.samples().get(pod);
-            String uses = sample == null ? "?" : MetricFormat.text(metric, sample.milliValue());
+            String uses = sample == null ? "?" : MetricFormat.formatValue(metric, sample.milliValue());
             String reason = reason(classification, proposed.proposal().assumedUsage(), pod, metric);
             textTable.add(
                     ofRequests
                             ? List.of(
                                     pod,
                                     uses,
-                                    MetricFormat.text(
+                                    MetricFormat.formatValue(
                                             metric, proposed.requests().getOrDefault(pod, 0L)),
                                     reason)
                             : List.of(pod, uses, reason));
@@ -217,8 +220,8 @@ final class Explanation {
     /** Recommends a request, because wrong requests make utilization misleading. */
     private void recommendRequest(String metric, Collection<Sample> used) {
         Optional<RequestAdvice> advice = switch (metric) {
-            case "cpu" -> RequestAdvice.cpu(used, 1);
-            case "memory" -> RequestAdvice.memory(used, 1);
+            case "cpu" -> RequestAdvice.forCpu(used, 1);
+            case "memory" -> RequestAdvice.forMemory(used, 1);
             default -> Optional.empty();
         };
         advice.ifPresent(
@@ -231,7 +234,9 @@ final class Explanation {
         return classification == PodClassification.COUNTED
                 ? classification.reason()
                 : classification.reason()
-                        + (assumed == null ? ": does not count" : ": counts as " + MetricFormat.text(metric, assumed));
+                        + (assumed == null
+                                ? ": does not count"
+                                : ": counts as " + MetricFormat.formatValue(metric, assumed));
     }
 
     private void explainLimit(LimitedReplicas limited) {

@@ -15,14 +15,14 @@ final class MetricFormat {
     /**
      * @param milli the value in milli-units
      */
-    static String text(String metric, long milli) {
+    static String formatValue(String metric, long milli) {
         if (metric.startsWith("memory") || metric.endsWith("storage")) {
-            return bytes(milli / 1000);
+            return formatBytes(milli / 1000);
         }
         return milli % 1000 == 0 ? Long.toString(milli / 1000) : milli + "m";
     }
 
-    private static String bytes(long bytes) {
+    private static String formatBytes(long bytes) {
         int unit = 0;
         double amount = bytes;
         while (amount >= 1024 && unit < UNITS.size() - 1) {
@@ -36,7 +36,7 @@ final class MetricFormat {
                 + UNITS.get(unit);
     }
 
-    static String ratio(double ratio) {
+    static String formatRatio(double ratio) {
         return String.format(Locale.ROOT, "%.2f", ratio);
     }
 }

@@ -39,7 +39,7 @@ public final class EndpointAllowlist {
                     "fd00:ec2::/64",
                     "fd20:ce::254/128",
                     "64:ff9b::a9fe:0/112")
-            .map(EndpointAllowlist::network)
+            .map(EndpointAllowlist::parseNetwork)
             .toList();
 
     private final List<UrlPattern> patterns;
@@ -92,7 +92,7 @@ public final class EndpointAllowlist {
      */
     public EndpointAllowlist(List<String> endpoints, List<String> networks) {
         this.patterns = endpoints.stream().map(UrlPattern::of).toList();
-        this.networks = networks.stream().map(EndpointAllowlist::network).toList();
+        this.networks = networks.stream().map(EndpointAllowlist::parseNetwork).toList();
         if (networks.isEmpty() && patterns.stream().anyMatch(UrlPattern::hasVariableHost)) {
             throw new IllegalArgumentException(
                     "allowed-networks is required if a host in allowed-endpoints contains * or {namespace},"
@@ -100,7 +100,7 @@ public final class EndpointAllowlist {
         }
     }
 
-    private static Cidr network(String text) {
+    private static Cidr parseNetwork(String text) {
         Cidr network = Cidr.strict(text);
         if (network == null) {
             throw new IllegalArgumentException("allowed-networks: '%s' %s".formatted(text, Cidr.INVALID));

@@ -73,7 +73,7 @@ final class BrokerConnection implements AutoCloseable {
     }
 
     private void authenticate(String mechanism, String username, String password) throws IOException {
-        KafkaResponse.check(
+        KafkaResponse.checkErrorCode(
                 send(new KafkaRequest(Api.SASL_HANDSHAKE).string(mechanism)).int16(), "SASL " + mechanism);
         if (mechanism.equals("PLAIN")) {
             sendToken("\0" + username + "\0" + password);
@@ -101,9 +101,9 @@ final class BrokerConnection implements AutoCloseable {
 
     private String sendToken(String token) throws IOException {
         KafkaResponse response = send(new KafkaRequest(Api.SASL_AUTHENTICATE).bytes(token));
-        KafkaResponse.check(response.int16(), "SASL");
+        KafkaResponse.checkErrorCode(response.int16(), "SASL");
         response.string(); // error_message
-        return response.bytes();
+        return response.bytesAsString();
     }
 
     KafkaResponse send(KafkaRequest request) throws IOException {

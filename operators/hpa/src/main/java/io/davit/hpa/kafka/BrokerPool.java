@@ -18,11 +18,11 @@ public final class BrokerPool implements AutoCloseable {
 
     private record Route(BrokerAddress broker, KafkaSecurity security) {}
 
-    private record IdleConnection(BrokerConnection connection, long since) {}
+    private record IdleConnection(BrokerConnection connection, long idleSince) {}
 
     private final EndpointAllowlist allowlist;
     private final Duration timeout;
-    private final Map<Route, IdleConnection> idle = new ConcurrentHashMap<>();
+    private final Map<Route, IdleConnection> idleConnections = new ConcurrentHashMap<>();
 
     /**
      * @param timeout the time after which one broker counts as unavailable
@@ -45,7 +45,7 @@ public final class BrokerPool implements AutoCloseable {
     }
 
     private KafkaResponse send(Route route, KafkaRequest request) throws IOException {
-        IdleConnection reusable = idle.remove(route);
+        IdleConnection reusable = idleConnections.remove(route);
         IOException failure = null;
         if (reusable != null) {
             try {
@@ -70,7 +70,7 @@ public final class BrokerPool implements AutoCloseable {
         try {
             KafkaResponse response = connection.send(request);
             IdleConnection entry = new IdleConnection(connection, System.nanoTime());
-            isPooled = idle.putIfAbsent(route, entry) == null;
+            isPooled = idleConnections.putIfAbsent(route, entry) == null;
             if (isPooled) {
                 CompletableFuture.delayedExecutor(IDLE_SECONDS, TimeUnit.SECONDS)
                         .execute(() -> evict(route, entry));
@@ -84,13 +84,13 @@ public final class BrokerPool implements AutoCloseable {
     }
 
     private void evict(Route route, IdleConnection entry) {
-        if (idle.remove(route, entry)) {
+        if (idleConnections.remove(route, entry)) {
             entry.connection().close();
         }
     }
 
     @Override
     public void close() {
-        idle.forEach(this::evict);
+        idleConnections.forEach(this::evict);
     }
 }

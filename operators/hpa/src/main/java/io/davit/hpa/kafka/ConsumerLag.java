@@ -30,7 +30,7 @@ public record ConsumerLag(
     public static ConsumerLag read(BrokerPool brokers, String namespace, Trigger.Kafka trigger, KafkaSecurity security)
             throws IOException, InterruptedException {
         KafkaOffsets kafka = new KafkaOffsets(brokers, namespace, security);
-        BrokerAddress coordinator = coordinator(kafka, trigger);
+        BrokerAddress coordinator = findCoordinator(kafka, trigger);
         // These are read first, so that a valid offset is never beyond the end of its partition.
         Map<Partition, Long> committed = kafka.committedOffsets(coordinator, trigger.consumerGroup());
         Set<String> topics = trigger.topics() == null || trigger.topics().isEmpty()
@@ -53,7 +53,7 @@ public record ConsumerLag(
         }
     }
 
-    private static BrokerAddress coordinator(KafkaOffsets kafka, Trigger.Kafka trigger) throws IOException {
+    private static BrokerAddress findCoordinator(KafkaOffsets kafka, Trigger.Kafka trigger) throws IOException {
         Set<String> failures = new LinkedHashSet<>();
         for (String server : trigger.bootstrapServers()) {
             try {
@@ -82,7 +82,7 @@ public record ConsumerLag(
                 if (start < 0 || end < start) {
                     throw new IOException("broker %s has no offsets for topic %s".formatted(broker, partition.topic()));
                 }
-                records += lag(start, committed.getOrDefault(partition, -1L), end, trigger);
+                records += partitionLag(start, committed.getOrDefault(partition, -1L), end, trigger);
             }
             return new ConsumerLag(records, partitions.size(), null);
         } catch (IOException e) {
@@ -90,7 +90,7 @@ public record ConsumerLag(
         }
     }
 
-    private static long lag(long start, long committed, long end, Trigger.Kafka trigger) {
+    private static long partitionLag(long start, long committed, long end, Trigger.Kafka trigger) {
         if (committed >= start && committed <= end) {
             return end - committed;
         }

@@ -33,7 +33,7 @@ record KafkaOffsets(BrokerPool brokers, String namespace, KafkaSecurity security
     BrokerAddress findCoordinator(BrokerAddress bootstrap, String group) throws IOException {
         KafkaResponse response = send(
                 bootstrap, new KafkaRequest(Api.FIND_COORDINATOR).string(group).int8(GROUP_KEY));
-        KafkaResponse.check(response.int16(), "group " + group);
+        KafkaResponse.checkErrorCode(response.int16(), "group " + group);
         response.string(); // error_message
         response.int32(); // node_id
         return BrokerAddress.advertised(response.string(), response.int32());
@@ -48,10 +48,10 @@ record KafkaOffsets(BrokerPool brokers, String namespace, KafkaSecurity security
             for (int partitions = response.int32(); partitions > 0; partitions--) {
                 offsets.put(new Partition(topic, response.int32()), response.int64());
                 response.string(); // metadata
-                KafkaResponse.check(response.int16(), "topic " + topic);
+                KafkaResponse.checkErrorCode(response.int16(), "topic " + topic);
             }
         }
-        KafkaResponse.check(response.int16(), "group " + group);
+        KafkaResponse.checkErrorCode(response.int16(), "group " + group);
         return offsets;
     }
 
@@ -74,7 +74,7 @@ record KafkaOffsets(BrokerPool brokers, String namespace, KafkaSecurity security
         for (int topics = response.int32(); topics > 0; topics--) {
             int error = response.int16();
             String topic = response.string();
-            KafkaResponse.check(error, "topic " + topic);
+            KafkaResponse.checkErrorCode(error, "topic " + topic);
             response.skip(1); // is_internal
             for (int partitions = response.int32(); partitions > 0; partitions--) {
                 response.int16(); // error_code, which may concern only a follower
@@ -106,7 +106,7 @@ record KafkaOffsets(BrokerPool brokers, String namespace, KafkaSecurity security
             String topic = response.string();
             for (int partitions = response.int32(); partitions > 0; partitions--) {
                 int index = response.int32();
-                KafkaResponse.check(response.int16(), "partition " + topic + "-" + index);
+                KafkaResponse.checkErrorCode(response.int16(), "partition " + topic + "-" + index);
                 response.int64(); // timestamp
                 offsets.put(new Partition(topic, index), response.int64());
             }

@@ -59,18 +59,18 @@ final class KafkaResponse {
         return StandardCharsets.UTF_8.decode(next(Math.max(0, int16()))).toString();
     }
 
-    String bytes() throws IOException {
+    String bytesAsString() throws IOException {
         return StandardCharsets.UTF_8.decode(next(int32())).toString();
     }
 
     /** Throws unless the error code means success. */
-    static void check(int error, String subject) throws IOException {
+    static void checkErrorCode(int error, String subject) throws IOException {
         if (error != 0) {
-            throw new IOException(subject + ": " + describe(error));
+            throw new IOException(subject + ": " + describeError(error));
         }
     }
 
-    static String describe(int error) {
+    static String describeError(int error) {
         return switch (error) {
             case 3 -> "does not exist";
             case 5, 6, 78 -> "the leader is unavailable";

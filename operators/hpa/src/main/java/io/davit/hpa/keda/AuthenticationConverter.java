@@ -30,20 +30,22 @@ final class AuthenticationConverter {
         this.secretNamespace = isClusterWide ? context.kedaNamespace : context.namespace;
         if (trigger.has(FIELD)) {
             String kind = isClusterWide ? "ClusterTriggerAuthentication" : "TriggerAuthentication";
-            String name = reference.required("name");
+            String name = reference.requiredText("name");
             context.find(kind, isClusterWide ? "" : context.namespace, name)
                     .ifPresentOrElse(
                             found -> read(new Fields(found.path("spec"), kind + " " + name + ": spec", context)),
-                            () -> trigger.error(FIELD, "%s %s is missing or unreadable".formatted(kind, name)));
+                            () -> trigger.addError(FIELD, "%s %s is missing or unreadable".formatted(kind, name)));
         }
     }
 
     private void read(Fields spec) {
         for (Fields entry : spec.list("secretTargetRef")) {
-            unmappedKeys.put(entry.required("parameter"), new SecretKey(entry.required("name"), entry.required("key")));
+            unmappedKeys.put(
+                    entry.requiredText("parameter"),
+                    new SecretKey(entry.requiredText("name"), entry.requiredText("key")));
         }
         if (!spec.consume("podIdentity").path("provider").asText("none").equals("none")) {
-            spec.error("podIdentity", "has no equivalent: use a proxy that authenticates with the cloud provider");
+            spec.addError("podIdentity", "has no equivalent: use a proxy that authenticates with the cloud provider");
         }
         spec.rejectUnread();
     }
@@ -54,10 +56,10 @@ final class AuthenticationConverter {
         if (source == null) {
             return fallback;
         }
-        Optional<String> value =
-                context.find("Secret", secretNamespace, source.secret()).flatMap(secret -> value(secret, source.key()));
+        Optional<String> value = context.find("Secret", secretNamespace, source.secret())
+                .flatMap(secret -> secretValue(secret, source.key()));
         if (value.isEmpty()) {
-            trigger.error(
+            trigger.addError(
                     FIELD,
                     "the parameter %s is in the key %s of Secret %s, which is missing or unreadable"
                             .formatted(parameter, source.key(), source.secret()));
@@ -65,7 +67,7 @@ final class AuthenticationConverter {
         return value.orElse(fallback).strip();
     }
 
-    private static Optional<String> value(JsonNode secret, String key) {
+    private static Optional<String> secretValue(JsonNode secret, String key) {
         try {
             return Optional.ofNullable(secret.path("stringData").path(key).textValue())
                     .or(() -> Optional.ofNullable(secret.path("data").path(key).textValue())
@@ -76,34 +78,34 @@ final class AuthenticationConverter {
         }
     }
 
-    void use(String parameter, String use) {
+    void mapRequiredParameter(String parameter, String targetKey) {
         if (!unmappedKeys.containsKey(parameter)) {
-            trigger.error(FIELD, "needs the parameter %s in a secretTargetRef".formatted(parameter));
+            trigger.addError(FIELD, "needs the parameter %s in a secretTargetRef".formatted(parameter));
         }
-        useIfPresent(parameter, use);
+        mapOptionalParameter(parameter, targetKey);
     }
 
-    void useIfPresent(String parameter, String use) {
+    void mapOptionalParameter(String parameter, String targetKey) {
         SecretKey source = unmappedKeys.remove(parameter);
         if (source != null) {
-            mappedKeys.put(use, source);
+            mappedKeys.put(targetKey, source);
         }
     }
 
-    void usePassword() {
-        use("username", "username");
-        useIfPresent("password", "password");
+    void mapPassword() {
+        mapRequiredParameter("username", "username");
+        mapOptionalParameter("password", "password");
     }
 
-    void useCertificate() {
-        use("cert", "tls.crt");
-        use("key", "tls.key");
+    void mapCertificate() {
+        mapRequiredParameter("cert", "tls.crt");
+        mapRequiredParameter("key", "tls.key");
     }
 
     /** References the existing Secret if it is the only one and in the same namespace, and otherwise a new one. */
     void addTo(ObjectNode converted, int number) {
         if (unmappedKeys.containsKey("keyPassword")) {
-            trigger.error(FIELD, "keyPassword has no equivalent: store the key unencrypted");
+            trigger.addError(FIELD, "keyPassword has no equivalent: store the key unencrypted");
         }
         unmappedKeys
                 .keySet()
@@ -126,30 +128,30 @@ final class AuthenticationConverter {
         }
         converted.putObject("secretRef").put("name", name);
         context.commands.add("%s label --overwrite secret %s hpa.davit.io/credentials=true"
-                .formatted(kubectl(context.namespace), shellWord(name)));
+                .formatted(kubectlCommand(context.namespace), shellWord(name)));
     }
 
     private String copyCommand(String name) {
         StringBuilder command =
-                new StringBuilder(kubectl(context.namespace) + " create secret generic " + shellWord(name));
+                new StringBuilder(kubectlCommand(context.namespace) + " create secret generic " + shellWord(name));
         mappedKeys.forEach((use, source) -> command.append(
                 " --from-file=%s=<(%s get secret %s -o go-template='{{index .data \"%s\" | base64decode}}')"
                         .formatted(
                                 shellWord(use),
-                                kubectl(secretNamespace),
+                                kubectlCommand(secretNamespace),
                                 shellWord(source.secret()),
                                 shellWord(source.key()))));
         return command.toString();
     }
 
-    private String kubectl(String namespace) {
+    private String kubectlCommand(String namespace) {
         return namespace.isEmpty() ? "kubectl" : "kubectl -n " + shellWord(namespace);
     }
 
     /** An administrator runs the commands, but a tenant may have written the names in them. */
     private String shellWord(String text) {
         if (!text.matches("[A-Za-z0-9_.][-A-Za-z0-9_.]*")) {
-            trigger.error(FIELD, "has an invalid name, namespace or key");
+            trigger.addError(FIELD, "has an invalid name, namespace or key");
         }
         return text;
     }

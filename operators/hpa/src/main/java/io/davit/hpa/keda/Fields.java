@@ -49,7 +49,7 @@ final class Fields {
 
     private Fields child(JsonNode value, String name) {
         if (!value.isObject() && !value.isMissingNode() && !value.isNull()) {
-            error(name, "must be an object");
+            addError(name, "must be an object");
         }
         Fields child = new Fields(value, path + "." + name, context);
         children.add(child);
@@ -58,20 +58,20 @@ final class Fields {
 
     String text(String name, String fallback) {
         if (has(name) && consume(name).isContainerNode()) {
-            error(name, "must be a single value");
+            addError(name, "must be a single value");
         }
         return has(name) ? consume(name).asText().strip() : fallback;
     }
 
-    String required(String name) {
+    String requiredText(String name) {
         if (!has(name)) {
-            error(name, "is required");
+            addError(name, "is required");
         }
         return text(name, "");
     }
 
     /** Reads a comma-separated list. */
-    List<String> values(String name) {
+    List<String> commaSeparatedValues(String name) {
         return Arrays.stream(text(name, "").split(","))
                 .map(String::strip)
                 .filter(value -> !value.isEmpty())
@@ -79,14 +79,14 @@ final class Fields {
     }
 
     /** Reads a list such as {@code a=1,b=2}. */
-    Map<String, String> pairs(String name) {
+    Map<String, String> keyValuePairs(String name) {
         Map<String, String> pairs = new LinkedHashMap<>();
-        for (String pair : values(name)) {
+        for (String pair : commaSeparatedValues(name)) {
             String[] parts = pair.split("=", 2);
             if (parts.length == 2) {
                 pairs.put(parts[0].strip(), parts[1].strip());
             } else {
-                error(name, "must have the form name=value,name=value");
+                addError(name, "must have the form name=value,name=value");
             }
         }
         return pairs;
@@ -95,17 +95,17 @@ final class Fields {
     int nonNegativeInt(String name, int fallback) {
         String text = text(name, Integer.toString(fallback));
         if (!text.matches("\\d{1,9}")) {
-            error(name, "must be a non-negative integer");
+            addError(name, "must be a non-negative integer");
             return fallback;
         }
         return Integer.parseInt(text);
     }
 
     /** Reads a number, and returns it as a quantity. */
-    String number(String name, String fallback) {
+    String quantity(String name, String fallback) {
         String text = text(name, fallback);
         if (!text.matches("[-+]?(\\d+\\.?\\d*|\\.\\d+)([eE][-+]?\\d{1,2})?")) {
-            error(name, "must be a number");
+            addError(name, "must be a number");
             return "1";
         }
         return new BigDecimal(text).stripTrailingZeros().toPlainString();
@@ -115,12 +115,12 @@ final class Fields {
     boolean flag(String name, boolean fallback) {
         String text = text(name, Boolean.toString(fallback));
         if (!text.matches("(?i)true|t|1|false|f|0")) {
-            error(name, "must be true or false");
+            addError(name, "must be true or false");
         }
         return text.matches("(?i)true|t|1");
     }
 
-    void error(String name, String message) {
+    void addError(String name, String message) {
         consumedFields.add(name);
         context.errors.add(path + "." + name + ": " + message);
     }
@@ -145,7 +145,7 @@ final class Fields {
     void rejectUnread() {
         node.fieldNames().forEachRemaining(name -> {
             if (has(name) && !consumedFields.contains(name)) {
-                error(name, "has no equivalent");
+                addError(name, "has no equivalent");
             }
         });
         children.forEach(Fields::rejectUnread);

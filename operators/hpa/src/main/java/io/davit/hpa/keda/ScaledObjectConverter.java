@@ -32,7 +32,7 @@ final class ScaledObjectConverter {
         spec.put("recommendOnly", true);
         convertTarget(source.object("scaleTargetRef"));
         if (source.consume("triggers").isEmpty()) {
-            source.error("triggers", "must list at least one trigger");
+            source.addError("triggers", "must list at least one trigger");
         }
         source.list("triggers").forEach(trigger -> new TriggerConverter(context, trigger, spec).convert());
         convertBounds();
@@ -47,7 +47,7 @@ final class ScaledObjectConverter {
     }
 
     private void convertMetadata(Fields metadata, ObjectNode converted) {
-        converted.put("name", metadata.required("name"));
+        converted.put("name", metadata.requiredText("name"));
         if (!context.namespace.isEmpty()) {
             converted.put("namespace", context.namespace);
         }
@@ -63,7 +63,7 @@ final class ScaledObjectConverter {
         spec.putObject("scaleTargetRef")
                 .put("apiVersion", target.text("apiVersion", "apps/v1"))
                 .put("kind", kind)
-                .put("name", target.required("name"));
+                .put("name", target.requiredText("name"));
         if (kind.matches(".*(s|x|ch|sh|[^aeiou]y)")) {
             target.warn("kind", "set scaleTargetRef.resource to the plural of " + kind);
         }
@@ -74,7 +74,7 @@ final class ScaledObjectConverter {
         int min = source.nonNegativeInt("minReplicaCount", 0);
         int max = source.nonNegativeInt("maxReplicaCount", 100);
         if (max < Math.max(1, min)) {
-            source.error("maxReplicaCount", "must be at least " + Math.max(1, min));
+            source.addError("maxReplicaCount", "must be at least " + Math.max(1, min));
         }
         int idle = source.nonNegativeInt("idleReplicaCount", min);
         if (idle < min && min > 1) {
@@ -119,7 +119,7 @@ final class ScaledObjectConverter {
                 hpa.warn("behavior.scaleDown", "now also applies to scaling to zero");
             }
         } else if (hpa.has("behavior")) {
-            hpa.error("behavior", "must be an object");
+            hpa.addError("behavior", "must be an object");
         }
         if (advanced.flag("restoreToOriginalReplicaCount", false)) {
             int original = Math.max(

@@ -27,7 +27,7 @@ final class TriggerConverter {
     }
 
     void convert() {
-        String type = source.required("type");
+        String type = source.requiredText("type");
         String name = source.text("name", type);
         source.consume("useCachedMetrics"); // each trigger is read once per polling interval
         switch (type) {
@@ -37,7 +37,7 @@ final class TriggerConverter {
             case "metrics-api" -> convertTrigger(name, this::convertHttp);
             case "kafka", "apache-kafka" -> convertTrigger(name, this::convertKafka);
             default -> {
-                source.error(
+                source.addError(
                         "type",
                         "'%s' is not supported: read the value with a prometheus or http trigger".formatted(type));
                 source.skipRest();
@@ -45,42 +45,42 @@ final class TriggerConverter {
         }
     }
 
-    private ObjectNode add(String list, int limit) {
+    private ObjectNode addListItem(String list, int limit) {
         if (spec.path(list).size() == limit) {
-            source.error("type", "an Autoscaler has at most %d %s".formatted(limit, list));
+            source.addError("type", "an Autoscaler has at most %d %s".formatted(limit, list));
         }
         return spec.withArrayProperty(list).addObject();
     }
 
     private void convertResource(String name) {
-        ObjectNode metric = add("metrics", 16);
+        ObjectNode metric = addListItem("metrics", 16);
         ObjectNode resource = metadata.has("containerName")
                 ? metric.put("type", "ContainerResource")
                         .putObject("containerResource")
-                        .put("container", metadata.required("containerName"))
+                        .put("container", metadata.requiredText("containerName"))
                 : metric.put("type", "Resource").putObject("resource");
         String type = source.text("metricType", metadata.text("type", ""));
-        String value = metadata.required("value");
+        String value = metadata.requiredText("value");
         ObjectNode target = resource.put("name", name).putObject("target").put("type", type);
         switch (type) {
             case "Utilization" -> target.put("averageUtilization", metadata.nonNegativeInt("value", 1));
             case "AverageValue" -> target.put("averageValue", value);
-            default -> source.error("metricType", "must be Utilization or AverageValue");
+            default -> source.addError("metricType", "must be Utilization or AverageValue");
         }
     }
 
     private void convertSchedule() {
-        metadata.required("desiredReplicas");
+        metadata.requiredText("desiredReplicas");
         source.consume("metricType");
         int replicas = metadata.nonNegativeInt("desiredReplicas", 1);
         if (replicas == 0) {
-            metadata.error(
+            metadata.addError(
                     "desiredReplicas", "0 has no effect, because the highest replica count wins: remove the trigger");
         }
-        add("schedules", 32)
-                .put("start", metadata.required("start"))
-                .put("end", metadata.required("end"))
-                .put("timeZone", metadata.required("timezone"))
+        addListItem("schedules", 32)
+                .put("start", metadata.requiredText("start"))
+                .put("end", metadata.requiredText("end"))
+                .put("timeZone", metadata.requiredText("timezone"))
                 .put("replicas", replicas);
     }
 
@@ -95,7 +95,7 @@ final class TriggerConverter {
         for (int number = 2; used.contains(name); number++) {
             name = base + "-" + number;
         }
-        ObjectNode trigger = add("triggers", 8).put("name", name);
+        ObjectNode trigger = addListItem("triggers", 8).put("name", name);
         AuthenticationConverter authentication = new AuthenticationConverter(context, source);
         converter.accept(trigger, authentication);
         authentication.addTo(trigger, spec.path("triggers").size());
@@ -106,15 +106,15 @@ final class TriggerConverter {
     private void convertTarget(ObjectNode trigger, String field, String fallback, String activation) {
         String type = source.text("metricType", "AverageValue");
         if (!type.equals("AverageValue") && (!type.equals("Value") || trigger.has("kafka"))) {
-            source.error("metricType", type + " is not supported for this trigger");
+            source.addError("metricType", type + " is not supported for this trigger");
         }
-        String value = metadata.number(field, fallback);
+        String value = metadata.quantity(field, fallback);
         if (new BigDecimal(value).signum() <= 0) {
-            metadata.error(field, "must be positive");
+            metadata.addError(field, "must be positive");
         }
         trigger.putObject("target").put(type.equals("Value") ? "value" : "averageValue", value);
         if (metadata.has(activation)) {
-            trigger.put("activationThreshold", metadata.number(activation, "0"));
+            trigger.put("activationThreshold", metadata.quantity(activation, "0"));
         }
     }
 
@@ -128,18 +128,18 @@ final class TriggerConverter {
             context.endpoints.add(
                     new Endpoint(Endpoint.parse(url.toString()), Map.of(), Endpoint.Tls.DEFAULT).toString());
         } catch (IllegalArgumentException e) {
-            metadata.error(field, String.valueOf(e.getMessage()));
+            metadata.addError(field, String.valueOf(e.getMessage()));
         }
         trigger.put("url", url.toString());
     }
 
     private void convertPrometheus(ObjectNode trigger, AuthenticationConverter authentication) {
-        Map<String, String> parameters = metadata.pairs("queryParameters");
+        Map<String, String> parameters = metadata.keyValuePairs("queryParameters");
         if (metadata.has("namespace")) {
-            parameters.put("namespace", metadata.required("namespace"));
+            parameters.put("namespace", metadata.requiredText("namespace"));
         }
         convertUrl(trigger, "serverAddress", parameters);
-        String query = metadata.required("query");
+        String query = metadata.requiredText("query");
         boolean isNeverEmpty =
                 query.endsWith("or vector(0)") || query.startsWith("scalar(") || query.matches("[0-9.]+");
         if (metadata.flag("ignoreNullValues", true) && !isNeverEmpty) {
@@ -152,20 +152,21 @@ final class TriggerConverter {
         trigger.putObject("prometheus").put("query", query);
         convertTarget(trigger, "threshold", "", "activationThreshold");
         metadata.consume("metricName"); // it only named the external metric
-        Map<String, String> headers = metadata.pairs("customHeaders");
+        Map<String, String> headers = metadata.keyValuePairs("customHeaders");
         if (metadata.has("cortexOrgID")) {
-            headers.put("X-Scope-OrgID", metadata.required("cortexOrgID"));
+            headers.put("X-Scope-OrgID", metadata.requiredText("cortexOrgID"));
         }
         headers.forEach((name, value) -> trigger.withObjectProperty("headers").put(name, value));
-        authentication.useIfPresent("ca", "ca.crt");
-        for (String mode : metadata.values("authModes")) {
+        authentication.mapOptionalParameter("ca", "ca.crt");
+        for (String mode : metadata.commaSeparatedValues("authModes")) {
             switch (mode) {
-                case "bearer" -> authentication.use("bearerToken", "token");
-                case "basic" -> authentication.usePassword();
-                case "tls" -> authentication.useCertificate();
+                case "bearer" -> authentication.mapRequiredParameter("bearerToken", "token");
+                case "basic" -> authentication.mapPassword();
+                case "tls" -> authentication.mapCertificate();
                 case "custom" ->
-                    authentication.use("customAuthValue", "header." + authentication.setting("customAuthHeader", ""));
-                default -> metadata.error("authModes", mode + " is not supported");
+                    authentication.mapRequiredParameter(
+                            "customAuthValue", "header." + authentication.setting("customAuthHeader", ""));
+                default -> metadata.addError("authModes", mode + " is not supported");
             }
         }
     }
@@ -173,11 +174,11 @@ final class TriggerConverter {
     private void convertHttp(ObjectNode trigger, AuthenticationConverter authentication) {
         convertUrl(trigger, "url", Map.of());
         if (!metadata.text("format", "json").equals("json")) {
-            metadata.error("format", "only json is supported");
+            metadata.addError("format", "only json is supported");
         }
-        String location = metadata.required("valueLocation");
+        String location = metadata.requiredText("valueLocation");
         if (location.replace("\\.", "").matches(".*[#*?@|!\\[{\\\\].*")) {
-            metadata.error("valueLocation", "only a path of keys and indexes can become a JSON Pointer");
+            metadata.addError("valueLocation", "only a path of keys and indexes can become a JSON Pointer");
         }
         trigger.putObject("http")
                 .put(
@@ -188,34 +189,36 @@ final class TriggerConverter {
                                         .replaceAll("(?<!\\\\)\\.", "/")
                                         .replace("\\.", "."));
         convertTarget(trigger, "targetValue", "", "activationTargetValue");
-        authentication.useIfPresent("ca", "ca.crt");
+        authentication.mapOptionalParameter("ca", "ca.crt");
         if (!metadata.text("method", "header").equals("header")) {
-            metadata.error("method", "an API key can only be sent in a header");
+            metadata.addError("method", "an API key can only be sent in a header");
         }
-        for (String mode : metadata.values("authMode")) {
+        for (String mode : metadata.commaSeparatedValues("authMode")) {
             switch (mode) {
-                case "bearer" -> authentication.use("token", "token");
-                case "basic" -> authentication.usePassword();
-                case "tls" -> authentication.useCertificate();
-                case "apiKey" -> authentication.use("apiKey", "header." + metadata.text("keyParamName", "X-API-KEY"));
-                default -> metadata.error("authMode", mode + " is not supported");
+                case "bearer" -> authentication.mapRequiredParameter("token", "token");
+                case "basic" -> authentication.mapPassword();
+                case "tls" -> authentication.mapCertificate();
+                case "apiKey" ->
+                    authentication.mapRequiredParameter(
+                            "apiKey", "header." + metadata.text("keyParamName", "X-API-KEY"));
+                default -> metadata.addError("authMode", mode + " is not supported");
             }
         }
     }
 
     private void convertKafka(ObjectNode trigger, AuthenticationConverter authentication) {
         ObjectNode kafka = trigger.putObject("kafka");
-        metadata.required("bootstrapServers");
-        for (String server : metadata.values("bootstrapServers")) {
+        metadata.requiredText("bootstrapServers");
+        for (String server : metadata.commaSeparatedValues("bootstrapServers")) {
             try {
                 context.endpoints.add("kafka://" + BrokerAddress.parse(server));
             } catch (IllegalArgumentException e) {
-                metadata.error("bootstrapServers", String.valueOf(e.getMessage()));
+                metadata.addError("bootstrapServers", String.valueOf(e.getMessage()));
             }
             kafka.withArrayProperty("bootstrapServers").add(server);
         }
-        kafka.put("consumerGroup", metadata.required("consumerGroup"));
-        metadata.values("topic")
+        kafka.put("consumerGroup", metadata.requiredText("consumerGroup"));
+        metadata.commaSeparatedValues("topic")
                 .forEach(topic -> kafka.withArrayProperty("topics").add(topic));
         kafka.put("offsetResetPolicy", metadata.text("offsetResetPolicy", "latest"));
         if (metadata.flag("allowIdleConsumers", false)) {
@@ -231,24 +234,24 @@ final class TriggerConverter {
     }
 
     private void convertKafkaSecurity(ObjectNode kafka, AuthenticationConverter authentication) {
-        switch (metadata.has("tls") ? metadata.required("tls") : authentication.setting("tls", "disable")) {
+        switch (metadata.has("tls") ? metadata.requiredText("tls") : authentication.setting("tls", "disable")) {
             case "disable" -> kafka.put("tls", false);
             case "enable" -> {
-                authentication.useIfPresent("ca", "ca.crt");
-                authentication.useIfPresent("cert", "tls.crt");
-                authentication.useIfPresent("key", "tls.key");
+                authentication.mapOptionalParameter("ca", "ca.crt");
+                authentication.mapOptionalParameter("cert", "tls.crt");
+                authentication.mapOptionalParameter("key", "tls.key");
             }
-            default -> metadata.error("tls", "must be enable or disable");
+            default -> metadata.addError("tls", "must be enable or disable");
         }
-        switch (metadata.has("sasl") ? metadata.required("sasl") : authentication.setting("sasl", "none")) {
+        switch (metadata.has("sasl") ? metadata.requiredText("sasl") : authentication.setting("sasl", "none")) {
             case "none" -> {}
             case "plaintext" -> kafka.put("sasl", "PLAIN");
             case "scram_sha256" -> kafka.put("sasl", "SCRAM-SHA-256");
             case "scram_sha512" -> kafka.put("sasl", "SCRAM-SHA-512");
-            default -> metadata.error("sasl", "only plaintext, scram_sha256 and scram_sha512 are supported");
+            default -> metadata.addError("sasl", "only plaintext, scram_sha256 and scram_sha512 are supported");
         }
         if (kafka.has("sasl")) {
-            authentication.usePassword();
+            authentication.mapPassword();
         }
     }
 }

@@ -75,14 +75,14 @@ public final class MetricsApis implements Metrics {
         for (JsonNode pod : cachedPodMetrics().getOrDefault(key, List.of())) {
             if (LabelSelectors.matches(pods, labels(pod))) {
                 any = true;
-                Long sum = sum(pod.path("containers"), resource, container);
+                Long sum = sumUsage(pod.path("containers"), resource, container);
                 if (sum != null) {
                     samples.put(
                             pod.path("metadata").path("name").asText(),
                             new Sample(
                                     sum,
                                     Instant.parse(pod.path("timestamp").asText()),
-                                    duration(pod.path("window").asText())));
+                                    parseDuration(pod.path("window").asText())));
                 }
             }
         }
@@ -102,7 +102,7 @@ public final class MetricsApis implements Metrics {
     }
 
     /** Sums the containers' usage; null if any container lacks a value. */
-    private static @Nullable Long sum(JsonNode containers, String resource, @Nullable String desired) {
+    private static @Nullable Long sumUsage(JsonNode containers, String resource, @Nullable String desired) {
         long sum = 0;
         boolean any = false;
         for (JsonNode container : containers) {
@@ -153,9 +153,9 @@ public final class MetricsApis implements Metrics {
             throws MissingException {
         Map<String, Sample> samples = new HashMap<>();
         String path = CUSTOM_METRICS_PATH + namespace + "/pods/*/" + encodePathSegment(metric.getName())
-                + query("labelSelector", pods, "metricLabelSelector", metric.getSelector());
+                + selectorQuery("labelSelector", pods, "metricLabelSelector", metric.getSelector());
         for (JsonNode item : fetchCustomMetrics(path, "pods")) {
-            samples.put(item.path("describedObject").path("name").asText(), sample(item));
+            samples.put(item.path("describedObject").path("name").asText(), toSample(item));
         }
         if (samples.isEmpty()) {
             throw new MissingException("no metrics returned from custom metrics API");
@@ -166,13 +166,14 @@ public final class MetricsApis implements Metrics {
     @Override
     public Sample objectMetric(String namespace, CrossVersionObjectReference object, MetricIdentifier metric)
             throws MissingException {
-        String path = CUSTOM_METRICS_PATH + namespace + "/" + describe(object) + "/"
-                + encodePathSegment(metric.getName()) + query("metricLabelSelector", metric.getSelector(), "", null);
+        String path =
+                CUSTOM_METRICS_PATH + namespace + "/" + describe(object) + "/" + encodePathSegment(metric.getName())
+                        + selectorQuery("metricLabelSelector", metric.getSelector(), "", null);
         List<JsonNode> items = fetchCustomMetrics(path, object.getKind().toLowerCase(Locale.ROOT));
         if (items.isEmpty()) {
             throw new MissingException("no metrics returned from custom metrics API");
         }
-        return sample(items.getFirst());
+        return toSample(items.getFirst());
     }
 
     private String describe(CrossVersionObjectReference object) throws MissingException {
@@ -201,7 +202,7 @@ public final class MetricsApis implements Metrics {
         try {
             items = fetchItems(
                     EXTERNAL_METRICS_PATH + namespace + "/" + encodePathSegment(metric.getName())
-                            + query("labelSelector", metric.getSelector(), "", null),
+                            + selectorQuery("labelSelector", metric.getSelector(), "", null),
                     metric.getName() + ".external.metrics.k8s.io");
         } catch (MissingException e) {
             throw new MissingException("unable to fetch metrics from external metrics API: " + e.getMessage());
@@ -209,10 +210,10 @@ public final class MetricsApis implements Metrics {
         if (items.isEmpty()) {
             throw new MissingException("no metrics returned from external metrics API");
         }
-        return items.stream().map(MetricsApis::sample).toList();
+        return items.stream().map(MetricsApis::toSample).toList();
     }
 
-    private static Sample sample(JsonNode item) {
+    private static Sample toSample(JsonNode item) {
         return new Sample(
                 Sample.toMilli(new Quantity(item.path("value").asText())),
                 Instant.parse(item.path("timestamp").asText()),
@@ -224,14 +225,19 @@ public final class MetricsApis implements Metrics {
         return URLEncoder.encode(name, StandardCharsets.UTF_8).replace("+", "%20");
     }
 
-    private static String query(
-            String first, @Nullable LabelSelector one, String second, @Nullable LabelSelector other) {
+    private static String selectorQuery(
+            String firstName,
+            @Nullable LabelSelector firstSelector,
+            String secondName,
+            @Nullable LabelSelector secondSelector) {
         List<String> parts = new ArrayList<>();
-        if (one != null) {
-            parts.add(first + "=" + URLEncoder.encode(LabelSelectors.format(one), StandardCharsets.UTF_8));
+        if (firstSelector != null) {
+            parts.add(
+                    firstName + "=" + URLEncoder.encode(LabelSelectors.format(firstSelector), StandardCharsets.UTF_8));
         }
-        if (other != null) {
-            parts.add(second + "=" + URLEncoder.encode(LabelSelectors.format(other), StandardCharsets.UTF_8));
+        if (secondSelector != null) {
+            parts.add(secondName + "="
+                    + URLEncoder.encode(LabelSelectors.format(secondSelector), StandardCharsets.UTF_8));
         }
         return parts.isEmpty() ? "" : "?" + String.join("&", parts);
     }
@@ -253,7 +259,7 @@ public final class MetricsApis implements Metrics {
     }
 
     /** Parses a Go duration such as {@code 1m30s}. */
-    static Duration duration(String text) {
+    static Duration parseDuration(String text) {
         Matcher part = DURATION.matcher(text);
         double seconds = 0;
         while (part.find()) {

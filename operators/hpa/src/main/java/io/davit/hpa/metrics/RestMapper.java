@@ -18,7 +18,7 @@ public final class RestMapper {
 
     /** Returns the API path of an object. */
     public String path(String apiVersion, String kind, String namespace, String name) {
-        return base(apiVersion) + "/namespaces/" + namespace + "/" + plural(apiVersion, kind) + "/" + name;
+        return basePath(apiVersion) + "/namespaces/" + namespace + "/" + plural(apiVersion, kind) + "/" + name;
     }
 
     /** Returns the group-qualified resource name, such as {@code deployments.apps}. */
@@ -28,7 +28,7 @@ public final class RestMapper {
         return slash < 0 ? plural : plural + "." + apiVersion.substring(0, slash);
     }
 
-    private static String base(String apiVersion) {
+    private static String basePath(String apiVersion) {
         return (apiVersion.contains("/") ? "/apis/" : "/api/") + apiVersion;
     }
 
@@ -36,7 +36,7 @@ public final class RestMapper {
         String id = apiVersion + "/" + kind;
         String found = cache.get(id);
         if (found == null) {
-            found = api.read(base(apiVersion), JsonNode.class)
+            found = api.read(basePath(apiVersion), JsonNode.class)
                     .path("resources")
                     .valueStream()
                     .filter(each -> each.path("kind").asText().equals(kind)

@@ -30,9 +30,9 @@ record AutoscalerDeletion(ClusterView cluster) {
 
     /** Restores the replicas, and then removes the finalizer. */
     void finish(Autoscaler autoscaler) {
-        if (autoscaler.hasFinalizer(FINALIZER) && ownedTarget(autoscaler)) {
+        if (autoscaler.hasFinalizer(FINALIZER) && ownsTarget(autoscaler)) {
             try {
-                target(autoscaler).ifPresent(target -> restore(autoscaler, target));
+                findTarget(autoscaler).ifPresent(target -> restoreReplicas(autoscaler, target));
             } catch (KubernetesClientException e) {
                 cluster.events().warning(autoscaler, "FailedRestoreReplicas", String.valueOf(e.getMessage()));
                 throw e;
@@ -41,7 +41,7 @@ record AutoscalerDeletion(ClusterView cluster) {
         setFinalizer(autoscaler, false);
     }
 
-    private void restore(Autoscaler autoscaler, ScaleTarget target) {
+    private void restoreReplicas(Autoscaler autoscaler, ScaleTarget target) {
         Integer replicas = autoscaler.getSpec().replicasOnDeletion();
         if (replicas != null && target.replicas() < replicas) {
             target.scaleUnlessChanged(cluster.api(), replicas);
@@ -57,8 +57,8 @@ record AutoscalerDeletion(ClusterView cluster) {
 
     void warnIfLeftAtZero(Autoscaler deleted) {
         try {
-            if (ownedTarget(deleted)) {
-                target(deleted)
+            if (ownsTarget(deleted)) {
+                findTarget(deleted)
                         .filter(target -> target.replicas() == 0)
                         .ifPresent(target -> cluster.events()
                                 .warning(
@@ -75,13 +75,13 @@ record AutoscalerDeletion(ClusterView cluster) {
         }
     }
 
-    private boolean ownedTarget(Autoscaler autoscaler) {
+    private boolean ownsTarget(Autoscaler autoscaler) {
         return ClusterClient.readError(autoscaler).isEmpty()
                 && !autoscaler.getSpec().recommendOnly()
                 && cluster.conflictingOwner(autoscaler).isEmpty();
     }
 
-    private Optional<ScaleTarget> target(Autoscaler autoscaler) {
+    private Optional<ScaleTarget> findTarget(Autoscaler autoscaler) {
         try {
             return Optional.of(ScaleTarget.read(cluster.api(), TargetOwnership.scalePath(autoscaler)));
         } catch (KubernetesClientException e) {

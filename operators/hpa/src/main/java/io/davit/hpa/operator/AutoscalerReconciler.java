@@ -34,7 +34,7 @@ final class AutoscalerReconciler implements Controller.Reconciler, AutoCloseable
     private final ClusterView view;
     private final AutoscalerEvaluator evaluator;
     private final AutoscalerDeletion deletion;
-    private final Map<Key, TrackedAutoscaler> tracked = new ConcurrentHashMap<>();
+    private final Map<Key, TrackedAutoscaler> trackedAutoscalers = new ConcurrentHashMap<>();
     private final ExecutorService threads = Executors.newThreadPerTaskExecutor(
             Thread.ofVirtual().name("autoscaler").factory());
     private Instant lastStart = Instant.EPOCH;
@@ -68,20 +68,20 @@ final class AutoscalerReconciler implements Controller.Reconciler, AutoCloseable
 
     @Override
     public Result reconcile(Key key) {
-        TrackedAutoscaler existing = tracked.get(key);
+        TrackedAutoscaler existing = trackedAutoscalers.get(key);
         if (existing != null && existing.isRunning) {
             return Result.done(); // the evaluation enqueues the key when it ends
         }
         Autoscaler autoscaler = view.autoscalers().getOrPlaceholder(key).orElse(null);
         if (existing != null && (autoscaler == null || !ClusterView.hasSameUid(existing.autoscaler, autoscaler))) {
-            tracked.remove(key);
+            trackedAutoscalers.remove(key);
             existing.meters.close();
             deletion.warnIfLeftAtZero(existing.autoscaler);
         }
         if (autoscaler == null) {
             return Result.done();
         }
-        TrackedAutoscaler state = tracked.computeIfAbsent(key, unused -> new TrackedAutoscaler(autoscaler));
+        TrackedAutoscaler state = trackedAutoscalers.computeIfAbsent(key, unused -> new TrackedAutoscaler(autoscaler));
         boolean isEdited = isEdited(state.autoscaler, autoscaler);
         state.autoscaler = autoscaler;
         if (autoscaler.isMarkedForDeletion()) {
@@ -113,7 +113,7 @@ final class AutoscalerReconciler implements Controller.Reconciler, AutoCloseable
         state.nextEvaluation = now.plus(MAX_RETRY_DELAY);
         try {
             long startTime = System.nanoTime();
-            Evaluation evaluation = evaluator.evaluate(autoscaler, state.status.latest(autoscaler), now);
+            Evaluation evaluation = evaluator.evaluate(autoscaler, state.status.latestStatus(autoscaler), now);
             state.meters.record(autoscaler, evaluation, Duration.ofNanos(System.nanoTime() - startTime));
             state.status.update(autoscaler, evaluation, now);
             if (!evaluation.isStalled()) {
@@ -136,6 +136,6 @@ final class AutoscalerReconciler implements Controller.Reconciler, AutoCloseable
     public void close() {
         threads.shutdownNow();
         threads.close();
-        tracked.values().forEach(state -> state.meters.close());
+        trackedAutoscalers.values().forEach(state -> state.meters.close());
     }
 }

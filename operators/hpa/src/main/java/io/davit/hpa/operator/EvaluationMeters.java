@@ -22,7 +22,7 @@ final class EvaluationMeters implements AutoCloseable {
 
     private final MeterRegistry registry;
     private final Tags tags;
-    private final List<Gauge> registered = new ArrayList<>();
+    private final List<Gauge> registeredGauges = new ArrayList<>();
     private List<String> triggers = List.of();
     private volatile Autoscaler.Status status = AutoscalerStatuses.NONE;
     private volatile @Nullable Integer maxReplicas;
@@ -45,15 +45,15 @@ final class EvaluationMeters implements AutoCloseable {
         isReady = evaluation.problem().isEmpty();
         isFallback =
                 evaluation.conditions().stream().anyMatch(each -> each.getType().equals(Evaluation.FALLBACK));
-        List<String> names = values().map(TriggerStatus::name).toList();
-        if (registered.isEmpty() || !names.equals(triggers)) {
+        List<String> names = triggerStatuses().map(TriggerStatus::name).toList();
+        if (registeredGauges.isEmpty() || !names.equals(triggers)) {
             close();
             triggers = names;
-            register();
+            registerGauges();
         }
     }
 
-    private void register() {
+    private void registerGauges() {
         registerGauge(
                 "davit.autoscaler.current.replicas",
                 "Replicas of an Autoscaler's workload",
@@ -82,7 +82,7 @@ final class EvaluationMeters implements AutoCloseable {
                     "davit.autoscaler.trigger.value",
                     "Last value of a trigger; NaN if it is unavailable",
                     ofTrigger,
-                    () -> trigger(name)
+                    () -> triggerStatus(name)
                             .map(TriggerStatus::value)
                             .map(Double::valueOf)
                             .orElse(Double.NaN));
@@ -90,22 +90,22 @@ final class EvaluationMeters implements AutoCloseable {
                     "davit.autoscaler.trigger.up",
                     "Whether the last value of a trigger was available and complete",
                     ofTrigger,
-                    () -> trigger(name).map(TriggerStatus::message).isEmpty() ? 1 : 0);
+                    () -> triggerStatus(name).map(TriggerStatus::message).isEmpty() ? 1 : 0);
         }
     }
 
     private void registerGauge(String name, String description, Tags labels, Supplier<Number> value) {
         Gauge gauge =
                 Gauge.builder(name, value).description(description).tags(labels).register(registry);
-        registered.add(gauge);
+        registeredGauges.add(gauge);
     }
 
-    private Stream<TriggerStatus> values() {
+    private Stream<TriggerStatus> triggerStatuses() {
         return Stream.ofNullable(status.triggers()).flatMap(List::stream);
     }
 
-    private Optional<TriggerStatus> trigger(String name) {
-        return values().filter(each -> each.name().equals(name)).findFirst();
+    private Optional<TriggerStatus> triggerStatus(String name) {
+        return triggerStatuses().filter(each -> each.name().equals(name)).findFirst();
     }
 
     private static double orNaN(@Nullable Integer value) {
@@ -114,7 +114,7 @@ final class EvaluationMeters implements AutoCloseable {
 
     @Override
     public void close() {
-        registered.forEach(registry::remove);
-        registered.clear();
+        registeredGauges.forEach(registry::remove);
+        registeredGauges.clear();
     }
 }

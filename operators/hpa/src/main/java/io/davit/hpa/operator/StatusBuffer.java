@@ -19,8 +19,8 @@ final class StatusBuffer {
     private static final Duration LONG_DELAY = Duration.ofMinutes(5);
 
     private final ClusterView cluster;
-    private Autoscaler.Status latest = AutoscalerStatuses.NONE;
-    private Autoscaler.Status stored = AutoscalerStatuses.NONE;
+    private Autoscaler.Status latestStatus = AutoscalerStatuses.NONE;
+    private Autoscaler.Status storedStatus = AutoscalerStatuses.NONE;
     private List<Condition> storedConditions = List.of();
     private Instant storedAt = Instant.EPOCH;
 
@@ -29,13 +29,13 @@ final class StatusBuffer {
     }
 
     /** Returns the status that the next decision builds on. One that another leader has written takes precedence. */
-    Autoscaler.Status latest(Autoscaler autoscaler) {
-        if (!statusOf(autoscaler).equals(stored)) {
-            stored = statusOf(autoscaler);
-            latest = stored;
+    Autoscaler.Status latestStatus(Autoscaler autoscaler) {
+        if (!statusOf(autoscaler).equals(storedStatus)) {
+            storedStatus = statusOf(autoscaler);
+            latestStatus = storedStatus;
             forceNextWrite();
         }
-        return latest;
+        return latestStatus;
     }
 
     /** Makes the next update write the status. */
@@ -44,7 +44,7 @@ final class StatusBuffer {
     }
 
     void update(Autoscaler autoscaler, Evaluation evaluation, Instant now) {
-        latest = evaluation.status();
+        latestStatus = evaluation.status();
         if (!isDue(autoscaler, evaluation, now)) {
             return;
         }
@@ -57,13 +57,13 @@ final class StatusBuffer {
                         .flatMap(live -> cluster.api()
                                 .reportStatus(
                                         autoscaler,
-                                        latest,
+                                        latestStatus,
                                         evaluation.conditions(),
                                         evaluation.notReadyCause().orElse(null),
                                         AutoscalerController.NAME,
                                         now)));
         written.ifPresent(cluster.autoscalers()::wrote);
-        stored = statusOf(written.orElse(autoscaler));
+        storedStatus = statusOf(written.orElse(autoscaler));
         storedConditions = evaluation.conditions();
         storedAt = now;
     }
@@ -77,11 +77,11 @@ final class StatusBuffer {
             return false;
         }
         Autoscaler.Spec spec = autoscaler.getSpec();
-        return AutoscalerStatuses.needsImmediateWrite(spec, stored, latest)
+        return AutoscalerStatuses.needsImmediateWrite(spec, storedStatus, latestStatus)
                 || (hasElapsed(SHORT_DELAY, autoscaler, now)
                         && (!evaluation.conditions().equals(storedConditions)
-                                || AutoscalerStatuses.recommendation(spec, latest)
-                                        != AutoscalerStatuses.recommendation(spec, stored)));
+                                || AutoscalerStatuses.recommendation(spec, latestStatus)
+                                        != AutoscalerStatuses.recommendation(spec, storedStatus)));
     }
 
     /** The periods of each Autoscaler begin at a different time, which spreads the writes. */

@@ -37,7 +37,7 @@ record AnnotatedMetrics(
             throws MissingException {
         String query = annotations.get(DirectMetrics.QUERY_ANNOTATION_PREFIX + metric.getName());
         if (query != null) {
-            return byPod(namespace, runQuery(namespace, query, metric));
+            return samplesByPod(namespace, runQuery(namespace, query, metric));
         }
         String endpoint = annotations.get(DirectMetrics.SCRAPE_ANNOTATION);
         if (endpoint == null) {
@@ -50,7 +50,7 @@ record AnnotatedMetrics(
         }
     }
 
-    private Map<String, Sample> byPod(String namespace, QueryResult result) throws MissingException {
+    private Map<String, Sample> samplesByPod(String namespace, QueryResult result) throws MissingException {
         Set<String> names =
                 pods.stream().map(pod -> pod.getMetadata().getName()).collect(Collectors.toSet());
         Map<String, Sample> samples = new HashMap<>();
@@ -71,7 +71,7 @@ record AnnotatedMetrics(
                         "the query returned multiple series for pod " + pod + "; aggregate them with sum(…) by (pod)");
             }
             if (each.isFinite()) {
-                samples.put(pod, each.sample());
+                samples.put(pod, each.toSample());
             } else {
                 gap = each.describeNonFinite();
             }

@@ -85,9 +85,9 @@ final class PodScraper {
             String name = page.getKey().getMetadata().getName();
             try {
                 Duration left = Duration.between(Instant.now(), deadline);
-                String text = text(BoundedHttpClient.await(page.getValue(), left, timeout));
+                String text = requireOkBody(BoundedHttpClient.await(page.getValue(), left, timeout));
                 String key = reader + " " + page.getKey().getMetadata().getUid() + " " + metric;
-                Optional<Sample> sample = sample(key, text, metric);
+                Optional<Sample> sample = parseSample(key, text, metric);
                 sample.ifPresent(found -> samples.put(name, found));
                 problem = "a counter needs two scrapes before its rate is known";
             } catch (MissingException e) {
@@ -136,15 +136,16 @@ final class PodScraper {
         }
     }
 
-    private static String text(BoundedHttpClient.Response response) throws MissingException {
+    private static String requireOkBody(BoundedHttpClient.Response response) throws MissingException {
         if (response.status() != 200) {
             throw new MissingException("HTTP status " + response.status());
         }
         return response.body();
     }
 
-    private Optional<Sample> sample(String key, String page, MetricIdentifier metric) throws MissingException {
-        PrometheusText text = PrometheusText.of(page, metric.getName());
+    private Optional<Sample> parseSample(String key, String metricsText, MetricIdentifier metric)
+            throws MissingException {
+        PrometheusText text = PrometheusText.of(metricsText, metric.getName());
         List<PrometheusText.Value> selected = text.values().stream()
                 .filter(each ->
                         metric.getSelector() == null || LabelSelectors.matches(metric.getSelector(), each.labels()))
@@ -172,15 +173,15 @@ final class PodScraper {
                 .rate());
     }
 
-    private static CounterSample withRate(CounterSample before, CounterSample now) {
-        Duration window = Duration.between(before.timestamp(), now.timestamp());
+    private static CounterSample withRate(CounterSample before, CounterSample current) {
+        Duration window = Duration.between(before.timestamp(), current.timestamp());
         if (window.compareTo(MIN_WINDOW) < 0) {
             return before;
         }
         // A decrease means that the counter was reset.
-        double grown = now.value() < before.value() ? now.value() : now.value() - before.value();
+        double grown = current.value() < before.value() ? current.value() : current.value() - before.value();
         double speed = grown * 1000 / window.toMillis();
         return new CounterSample(
-                now.value(), now.timestamp(), new Sample(Sample.toMilli(speed), now.timestamp(), window));
+                current.value(), current.timestamp(), new Sample(Sample.toMilli(speed), current.timestamp(), window));
     }
 }

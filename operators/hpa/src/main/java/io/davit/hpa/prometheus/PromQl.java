@@ -61,7 +61,7 @@ final class PromQl {
         while (next < tokens.size()) {
             int first = next;
             if (LABEL_LIST_KEYWORDS.contains(keywordAt(first))) {
-                next = keywordAt(first + 1).equals("(") ? afterParenthesis(first + 1) : first + 1;
+                next = keywordAt(first + 1).equals("(") ? indexAfterParenthesis(first + 1) : first + 1;
             } else if (!startsSelector(first)) {
                 next++;
             } else {
@@ -69,7 +69,7 @@ final class PromQl {
                                 && keywordAt(first + 1).startsWith("{")
                         ? first + 2
                         : first + 1;
-                next = afterModifiers(modifiers);
+                next = indexAfterModifiers(modifiers);
                 boolean isInspected =
                         keywordAt(first - 1).equals("(") && SELECTOR_FUNCTIONS.contains(keywordAt(first - 2));
                 if (!keywordAt(modifiers).startsWith("[") && !isInspected) {
@@ -100,17 +100,17 @@ final class PromQl {
     }
 
     /** Skips modifiers such as {@code offset -5m} and {@code @ end()}. */
-    private int afterModifiers(int from) {
+    private int indexAfterModifiers(int from) {
         int at = from;
         while (keywordAt(at).equals("offset") || keywordAt(at).equals("@")) {
             at += keywordAt(at + 1).equals("-") || keywordAt(at + 1).equals("+") ? 2 : 1;
             at += keywordAt(at).equals("(") ? 0 : 1;
-            at = keywordAt(at).equals("(") ? afterParenthesis(at) : at;
+            at = keywordAt(at).equals("(") ? indexAfterParenthesis(at) : at;
         }
         return Math.min(at, tokens.size());
     }
 
-    private int afterParenthesis(int open) {
+    private int indexAfterParenthesis(int open) {
         int at = open;
         int depth = 0;
         do {

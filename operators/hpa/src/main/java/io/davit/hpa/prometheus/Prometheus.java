@@ -42,18 +42,18 @@ public record Prometheus(
         Map<String, String> all = new HashMap<>();
         headers.forEach((name, value) -> all.put(name, value.replace(NAMESPACE, namespace)));
         if (tokenFile != null) {
-            all.put("Authorization", "Bearer " + read("token", tokenFile));
+            all.put("Authorization", "Bearer " + readFile("token", tokenFile));
         }
-        Endpoint.Tls tls = new Endpoint.Tls(caFile == null ? null : read("CA", caFile), null, null);
+        Endpoint.Tls tls = new Endpoint.Tls(caFile == null ? null : readFile("CA", caFile), null, null);
         Endpoint server = new Endpoint(URI.create(url.replace(NAMESPACE, namespace)), all, tls);
         return new PrometheusApi(BoundedHttpClient.TRUSTED, server, timeout, maxAge);
     }
 
-    private static String read(String content, Path file) throws MissingException {
+    private static String readFile(String description, Path file) throws MissingException {
         try {
             return Files.readString(file).strip();
         } catch (IOException e) {
-            throw new MissingException("cannot read the Prometheus " + content + ": " + e.getMessage());
+            throw new MissingException("cannot read the Prometheus " + description + ": " + e.getMessage());
         }
     }
 }

@@ -83,8 +83,8 @@ public record PrometheusApi(
                 }
                 for (JsonNode series : body.path("data").path("result")) {
                     series.path("values")
-                            .forEach(point ->
-                                    sums.merge(time(point), number(point.path(1).asText()), Double::sum));
+                            .forEach(point -> sums.merge(
+                                    parseTime(point), parseNumber(point.path(1).asText()), Double::sum));
                 }
             }
         } catch (MissingException e) {
@@ -96,10 +96,10 @@ public record PrometheusApi(
     private JsonNode send(String operation, String query, String parameters) throws MissingException {
         String form = "query=" + URLEncoder.encode(query, StandardCharsets.UTF_8) + "&timeout=" + timeout.toMillis()
                 + "ms" + parameters;
-        return read(http.send(server.withPath("/api/v1/" + operation), form, timeout));
+        return parseResponse(http.send(server.withPath("/api/v1/" + operation), form, timeout));
     }
 
-    private static JsonNode read(BoundedHttpClient.Response response) throws MissingException {
+    private static JsonNode parseResponse(BoundedHttpClient.Response response) throws MissingException {
         String foreign = "not a Prometheus API response: " + response.describeStatus();
         JsonNode body;
         try {
@@ -128,9 +128,9 @@ public record PrometheusApi(
         List<PrometheusSeries> series = switch (type) {
             case "vector" ->
                 result.valueStream()
-                        .map(each -> series(each.path("metric"), each.path("value")))
+                        .map(each -> parseSeries(each.path("metric"), each.path("value")))
                         .toList();
-            case "scalar" -> List.of(series(JSON.createObjectNode(), result));
+            case "scalar" -> List.of(parseSeries(JSON.createObjectNode(), result));
             default -> throw new MissingException("the query returned a " + type + " instead of one value per series");
         };
         return new QueryResult(series, partialResponseReason(body));
@@ -150,19 +150,19 @@ public record PrometheusApi(
                 .orElse(body.path("isPartial").asBoolean() ? "the response is partial" : null);
     }
 
-    private static PrometheusSeries series(JsonNode metric, JsonNode value) {
+    private static PrometheusSeries parseSeries(JsonNode metric, JsonNode value) {
         Map<String, String> labels = metric.properties().stream()
                 .collect(Collectors.toMap(
                         Map.Entry::getKey, label -> label.getValue().asText()));
-        return new PrometheusSeries(labels, number(value.path(1).asText()), time(value));
+        return new PrometheusSeries(labels, parseNumber(value.path(1).asText()), parseTime(value));
     }
 
-    private static Instant time(JsonNode point) {
+    private static Instant parseTime(JsonNode point) {
         return Instant.ofEpochMilli(Math.round(point.path(0).asDouble() * 1000));
     }
 
     /** Parses a Go floating-point number. Anything else, such as the absent value of a histogram, is NaN. */
-    static double number(String text) {
+    static double parseNumber(String text) {
         try {
             return switch (text) {
                 case "+Inf" -> Double.POSITIVE_INFINITY;

@@ -20,7 +20,7 @@ record PrometheusSeries(Map<String, String> labels, double value, Instant timest
         return "the series " + new TreeMap<>(labels) + " is " + value;
     }
 
-    Sample sample() {
+    Sample toSample() {
         return new Sample(Sample.toMilli(value), timestamp, WINDOW);
     }
 }

@@ -71,7 +71,7 @@ record PrometheusText(boolean isCounter, List<Value> values) {
             }
             String[] rest =
                     text.substring(Math.min(position, text.length())).strip().split("\\s+");
-            return new Value(labels, PrometheusApi.number(rest[0]));
+            return new Value(labels, PrometheusApi.parseNumber(rest[0]));
         }
 
         /** Parses {@code name="value"} and a trailing comma. */

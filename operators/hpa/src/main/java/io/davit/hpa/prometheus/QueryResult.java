@@ -61,7 +61,7 @@ public final class QueryResult {
                 .orElse(gap);
         return series.stream()
                 .filter(PrometheusSeries::isFinite)
-                .map(each -> each.sample().withGap(missing))
+                .map(each -> each.toSample().withGap(missing))
                 .toList();
     }
 

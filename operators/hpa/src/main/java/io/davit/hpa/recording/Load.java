@@ -35,7 +35,7 @@ public record Load(long request, List<Point> points) {
     public record Point(Instant timestamp, long milliValue) {}
 
     /** Returns the key that identifies a metric in a recording. */
-    public static String id(MetricSpec spec) {
+    public static String metricId(MetricSpec spec) {
         return spec.getType() + "/"
                 + switch (String.valueOf(spec.getType())) {
                     case "Resource" -> spec.getResource().getName();
@@ -60,22 +60,21 @@ public record Load(long request, List<Point> points) {
     }
 
     /** Returns a copy with the metric's latest value. */
-    public Load append(MetricResult.Proposed response, int replicas, Instant now) {
+    public Load append(MetricResult.Proposed result, int replicas, Instant now) {
         long requested =
-                response.requests().values().stream().mapToLong(Long::longValue).sum();
-        long each = response.requests().isEmpty()
-                ? 0
-                : requested / response.requests().size();
-        return new Load(each, append(new Point(now, total(response, replicas))));
+                result.requests().values().stream().mapToLong(Long::longValue).sum();
+        long each =
+                result.requests().isEmpty() ? 0 : requested / result.requests().size();
+        return new Load(each, append(new Point(now, totalMilliValue(result, replicas))));
     }
 
-    private static long total(MetricResult.Proposed response, int replicas) {
-        if (response.total() != null && target(response.spec()).getAverageValue() != null) {
-            return response.total().milliValue();
+    private static long totalMilliValue(MetricResult.Proposed result, int replicas) {
+        if (result.total() != null && target(result.spec()).getAverageValue() != null) {
+            return result.total().milliValue();
         }
-        return response.samples().isEmpty()
-                ? response.proposal().milliValue() * Math.max(1, replicas)
-                : response.samples().values().stream()
+        return result.samples().isEmpty()
+                ? result.proposal().milliValue() * Math.max(1, replicas)
+                : result.samples().values().stream()
                         .mapToLong(Sample::milliValue)
                         .sum();
     }

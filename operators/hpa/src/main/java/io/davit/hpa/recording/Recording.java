@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
  * The history of an HPA, optionally persisted in an annotation of a few kilobytes at most. It is only ever written
  * together with the status.
  *
- * @param load the load by {@linkplain Load#id metric}
+ * @param load the load by {@linkplain Load#metricId metric}
  */
 public record Recording(ScalingHistory history, Map<String, Load> load) {
 
@@ -123,7 +123,7 @@ public record Recording(ScalingHistory history, Map<String, Load> load) {
     public Recording withDecision(DesiredReplicas decision, Instant now) {
         Map<String, Load> all = new HashMap<>();
         for (MetricResult metricResult : decision.metricResults()) {
-            String id = Load.id(metricResult.spec());
+            String id = Load.metricId(metricResult.spec());
             Load before = load.getOrDefault(id, Load.NONE);
             all.put(
                     id,

@@ -15,14 +15,14 @@ final class Capacity {
     private Capacity() {}
 
     /**
-     * Returns the capacity in milli-units, by {@linkplain Load#id metric}.
+     * Returns the capacity in milli-units, by {@linkplain Load#metricId metric}.
      *
      * @param requests the per-pod request by metric
      */
-    static Map<String, Long> of(HorizontalPodAutoscalerSpec spec, Map<String, Long> requests) {
+    static Map<String, Long> byMetric(HorizontalPodAutoscalerSpec spec, Map<String, Long> requests) {
         Map<String, Long> capacities = new LinkedHashMap<>();
         for (MetricSpec metric : spec.getMetrics()) {
-            String id = Load.id(metric);
+            String id = Load.metricId(metric);
             MetricTarget target = Load.target(metric);
             Quantity value = target.getAverageValue() == null ? target.getValue() : target.getAverageValue();
             long capacity = value == null

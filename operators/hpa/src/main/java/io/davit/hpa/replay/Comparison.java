@@ -12,36 +12,36 @@ import org.jspecify.annotations.Nullable;
 /**
  * Compares the simulations of two specs under the same load.
  *
- * @param changed null if only the current spec was simulated
+ * @param changedCurve null if only the current spec was simulated
  */
-public record Comparison(Curve current, @Nullable Curve changed) {
+public record Comparison(Curve currentCurve, @Nullable Curve changedCurve) {
 
     private static final int WIDTH = 96;
     private static final int HEIGHT = 14;
 
     /** Summarizes the effect of the change in one sentence. */
     public String summary() {
-        if (changed == null) {
+        if (changedCurve == null) {
             return String.format(
                     Locale.ROOT,
                     "The autoscaler would reverse %s, peak at %d replicas, use %.1f replica-hours, and be short of capacity for %s.",
-                    pluralize(current.flapCount(), "scaling action"),
-                    current.peak(),
-                    current.replicaHours(),
-                    formatDuration(current.underprovisionedTime()));
+                    pluralize(currentCurve.flapCount(), "scaling action"),
+                    currentCurve.peakReplicas(),
+                    currentCurve.replicaHours(),
+                    formatDuration(currentCurve.underprovisionedTime()));
         }
         return String.format(
                 Locale.ROOT,
                 "With the change, the autoscaler would reverse %s instead of %d, peak at %d replicas instead of %d, use %.1f replica-hours instead of %.1f (%+.0f %%), and be short of capacity for %s instead of %s.",
-                pluralize(changed.flapCount(), "scaling action"),
-                current.flapCount(),
-                changed.peak(),
-                current.peak(),
-                changed.replicaHours(),
-                current.replicaHours(),
-                100 * (changed.replicaHours() / Math.max(0.01, current.replicaHours()) - 1),
-                formatDuration(changed.underprovisionedTime()),
-                formatDuration(current.underprovisionedTime()));
+                pluralize(changedCurve.flapCount(), "scaling action"),
+                currentCurve.flapCount(),
+                changedCurve.peakReplicas(),
+                currentCurve.peakReplicas(),
+                changedCurve.replicaHours(),
+                currentCurve.replicaHours(),
+                100 * (changedCurve.replicaHours() / Math.max(0.01, currentCurve.replicaHours()) - 1),
+                formatDuration(changedCurve.underprovisionedTime()),
+                formatDuration(currentCurve.underprovisionedTime()));
     }
 
     private static String pluralize(int count, String description) {
@@ -56,14 +56,14 @@ public record Comparison(Curve current, @Nullable Curve changed) {
     }
 
     /** Renders the load and both curves as an ASCII chart. */
-    public String text() {
+    public String toAsciiChart() {
         double max = maxValue();
         char[][] cells = new char[HEIGHT + 1][WIDTH];
         Arrays.stream(cells).forEach(row -> Arrays.fill(row, ' '));
-        draw(cells, current, CurvePoint::load, max, '.');
-        draw(cells, current, CurvePoint::replicas, max, '-');
-        if (changed != null) {
-            draw(cells, changed, CurvePoint::replicas, max, '+');
+        draw(cells, currentCurve, CurvePoint::load, max, '.');
+        draw(cells, currentCurve, CurvePoint::replicas, max, '-');
+        if (changedCurve != null) {
+            draw(cells, changedCurve, CurvePoint::replicas, max, '+');
         }
         StringBuilder text = new StringBuilder();
         for (int row = HEIGHT; row >= 0; row--) {
@@ -72,22 +72,24 @@ public record Comparison(Curve current, @Nullable Curve changed) {
                     .append(new String(cells[row]).stripTrailing())
                     .append('\n');
         }
-        String end = formatDuration(current.duration());
+        String end = formatDuration(currentCurve.duration());
         return text.append("       +")
                 .append("-".repeat(WIDTH))
                 .append("\n        0")
                 .append(" ".repeat(WIDTH - 1 - end.length()))
                 .append(end)
                 .append("\n        . replicas needed for the load   - with the current spec")
-                .append(changed == null ? "" : "   + with the change   = with both")
+                .append(changedCurve == null ? "" : "   + with the change   = with both")
                 .append('\n')
                 .toString();
     }
 
     private double maxValue() {
         return Math.max(
-                Math.max(Math.max(1, current.peak()), changed == null ? 0 : changed.peak()),
-                Math.ceil(current.points().stream()
+                Math.max(
+                        Math.max(1, currentCurve.peakReplicas()),
+                        changedCurve == null ? 0 : changedCurve.peakReplicas()),
+                Math.ceil(currentCurve.points().stream()
                         .mapToDouble(CurvePoint::load)
                         .max()
                         .orElse(1)));
@@ -108,7 +110,7 @@ public record Comparison(Curve current, @Nullable Curve changed) {
     }
 
     /** Renders both curves as SVG. */
-    public String svg() {
+    public String toSvg() {
         double max = maxValue();
         List<String> lines = new ArrayList<>();
         lines.add(
@@ -123,23 +125,23 @@ public record Comparison(Curve current, @Nullable Curve changed) {
                     y + 4,
                     max * part / 4));
         }
-        lines.add(path(current, CurvePoint::load, max, "#999", "stroke-dasharray=\"2 3\""));
-        lines.add(path(current, CurvePoint::replicas, max, "#1f77b4", "stroke-width=\"2\""));
-        if (changed != null) {
-            lines.add(path(changed, CurvePoint::replicas, max, "#d62728", "stroke-width=\"2\""));
+        lines.add(svgPath(currentCurve, CurvePoint::load, max, "#999", "stroke-dasharray=\"2 3\""));
+        lines.add(svgPath(currentCurve, CurvePoint::replicas, max, "#1f77b4", "stroke-width=\"2\""));
+        if (changedCurve != null) {
+            lines.add(svgPath(changedCurve, CurvePoint::replicas, max, "#d62728", "stroke-width=\"2\""));
         }
         lines.add("<text x=\"50\" y=\"380\">0</text><text x=\"980\" y=\"380\" text-anchor=\"end\">%s</text>"
-                .formatted(formatDuration(current.duration())));
+                .formatted(formatDuration(currentCurve.duration())));
         lines.add("<text x=\"50\" y=\"405\" fill=\"#666\">replicas needed for the load</text>");
         lines.add("<text x=\"300\" y=\"405\" fill=\"#1f77b4\">with the current spec</text>");
-        if (changed != null) {
+        if (changedCurve != null) {
             lines.add("<text x=\"500\" y=\"405\" fill=\"#d62728\">with the change</text>");
         }
         lines.add("</svg>");
         return String.join("\n", lines) + "\n";
     }
 
-    private static String path(
+    private static String svgPath(
             Curve curve, ToDoubleFunction<CurvePoint> value, double max, String color, String style) {
         StringBuilder path = new StringBuilder();
         int size = curve.points().size();

@@ -19,9 +19,9 @@ public record Curve(List<CurvePoint> points) {
 
     /**
      * @param load the number of replicas that would meet the target exactly
-     * @param ready the number of ready replicas
+     * @param readyReplicas the number of ready replicas
      */
-    public record CurvePoint(Instant timestamp, double load, int ready, int replicas) {}
+    public record CurvePoint(Instant timestamp, double load, int readyReplicas, int replicas) {}
 
     Duration duration() {
         return Duration.between(
@@ -47,7 +47,7 @@ public record Curve(List<CurvePoint> points) {
         return flaps;
     }
 
-    public int peak() {
+    public int peakReplicas() {
         return points.stream().mapToInt(CurvePoint::replicas).max().orElse(0);
     }
 
@@ -58,7 +58,7 @@ public record Curve(List<CurvePoint> points) {
     /** Returns the total time during which too few replicas were ready. */
     public Duration underprovisionedTime() {
         long moments = this.points.stream()
-                .filter(each -> each.load() > each.ready() * BURST_FACTOR)
+                .filter(each -> each.load() > each.readyReplicas() * BURST_FACTOR)
                 .count();
         return Simulation.PERIOD.multipliedBy(moments);
     }

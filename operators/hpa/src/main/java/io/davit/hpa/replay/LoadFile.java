@@ -50,7 +50,7 @@ final class LoadFile {
     }
 
     /**
-     * @param metrics the {@linkplain Load#id metrics} of the spec, in order
+     * @param metrics the {@linkplain Load#metricId metrics} of the spec, in order
      * @param requests the per-pod request by metric
      */
     static Map<String, Load> read(byte[] content, List<String> metrics, Map<String, Long> requests) {
@@ -59,8 +59,8 @@ final class LoadFile {
         ReplayException malformed = null;
         for (char delimiter : DELIMITERS) {
             try {
-                LoadFile file = new LoadFile(delimiter, rows(text, delimiter));
-                best = file.dataRows() > (best == null ? 0 : best.dataRows()) ? file : best;
+                LoadFile file = new LoadFile(delimiter, parseRows(text, delimiter));
+                best = file.dataRowCount() > (best == null ? 0 : best.dataRowCount()) ? file : best;
             } catch (IOException e) {
                 malformed = delimiter != ','
                         ? null
@@ -77,9 +77,9 @@ final class LoadFile {
                     : new ReplayException(
                             text.isBlank()
                                     ? "the load is empty"
-                                    : "the load has no line with " + TimeColumn.EXPECTED + " and a value");
+                                    : "the load has no line with " + TimeColumn.EXPECTED_FORMATS + " and a value");
         }
-        return best.loads(metrics, requests);
+        return best.toLoads(metrics, requests);
     }
 
     private static String decode(byte[] content) {
@@ -89,7 +89,7 @@ final class LoadFile {
     }
 
     /** Returns the rows without comments, blank rows and blank margins. */
-    private static List<Row> rows(String text, char delimiter) throws IOException {
+    private static List<Row> parseRows(String text, char delimiter) throws IOException {
         List<Row> rows = new ArrayList<>();
         try (CsvParser parser = new CsvFactory().createParser(text)) {
             parser.setSchema(CsvSchema.emptySchema().withColumnSeparator(delimiter));
@@ -125,11 +125,11 @@ final class LoadFile {
         return rows;
     }
 
-    private long dataRows() {
+    private long dataRowCount() {
         return rows.stream().filter(Row::isData).count();
     }
 
-    private Map<String, Load> loads(List<String> metrics, Map<String, Long> requests) {
+    private Map<String, Load> toLoads(List<String> metrics, Map<String, Long> requests) {
         // A row with a mistyped time is an error, not a title.
         List<Row> preamble = rows.stream()
                 .takeWhile(row -> !row.isData()
@@ -141,7 +141,7 @@ final class LoadFile {
                 .skip(preamble.size())
                 .filter(row -> !row.cells().equals(headings))
                 .toList();
-        List<Integer> columns = columns(headings, metrics, data);
+        List<Integer> columns = matchColumns(headings, metrics, data);
         TimeColumn times = new TimeColumn(
                 headings.isEmpty() ? "" : headings.getFirst(),
                 data.stream().map(row -> row.cell(0)).toList());
@@ -155,7 +155,7 @@ final class LoadFile {
                     metric,
                     new Load(
                             requests.getOrDefault(metric, 0L),
-                            points(metric, data, columns.get(index), times, values)));
+                            parsePoints(metric, data, columns.get(index), times, values)));
         }
         checkLength(loads.values().stream()
                 .flatMap(load -> load.points().stream())
@@ -165,7 +165,7 @@ final class LoadFile {
         return loads;
     }
 
-    private static List<Integer> columns(List<String> headings, List<String> metrics, List<Row> data) {
+    private static List<Integer> matchColumns(List<String> headings, List<String> metrics, List<Row> data) {
         List<String> lowerCase = headings.stream()
                 .map(heading -> heading.toLowerCase(Locale.ROOT))
                 .toList();
@@ -188,12 +188,13 @@ final class LoadFile {
     }
 
     /** A missing value leaves the previous one in effect. */
-    private static List<Point> points(String metric, List<Row> data, int column, TimeColumn times, ValueFormat values) {
+    private static List<Point> parsePoints(
+            String metric, List<Row> data, int column, TimeColumn times, ValueFormat values) {
         List<Point> points = new ArrayList<>();
         for (Row row : data) {
             try {
                 Instant time = times.parse(row.cell(0));
-                values.milli(row.cell(column)).ifPresent(milli -> points.add(new Point(time, milli)));
+                values.parseMilli(row.cell(column)).ifPresent(milli -> points.add(new Point(time, milli)));
             } catch (IllegalArgumentException e) {
                 throw new ReplayException("line %d of the load has \"%s,%s\": %s"
                         .formatted(row.line(), row.cell(0), row.cell(column), e.getMessage()));

@@ -78,7 +78,7 @@ public record PrometheusLoad(Prometheus server, Instant from, Instant to, Map<St
         }
         Map<String, Load> loads = new LinkedHashMap<>();
         for (MetricSpec metric : spec.getMetrics()) {
-            String id = Load.id(metric);
+            String id = Load.metricId(metric);
             Map<Instant, Double> values = query(namespace, name(metric), customQueries.get(id), "the total of " + id);
             if (Capacity.isTotalValue(metric)) {
                 Map<Instant, Double> replicas =
@@ -92,7 +92,7 @@ public record PrometheusLoad(Prometheus server, Instant from, Instant to, Map<St
     }
 
     private static String name(MetricSpec metric) {
-        return Load.id(metric).substring(metric.getType().length() + 1);
+        return Load.metricId(metric).substring(metric.getType().length() + 1);
     }
 
     private Map<Instant, Double> query(

@@ -58,7 +58,8 @@ public final class Replay {
                         autoscaler,
                         Recording.of(autoscaler, now),
                         ", or start recording with the annotation %s=true".formatted(Recording.RECORD_ANNOTATION))
-                : resolveLoads(load, autoscaler.getSpec(), new DecisionDryRun(api, settings, now).requests(autoscaler));
+                : resolveLoads(
+                        load, autoscaler.getSpec(), new DecisionDryRun(api, settings, now).podRequests(autoscaler));
         return new Comparison(run(autoscaler, loads), changed == null ? null : run(changed, loads));
     }
 
@@ -71,7 +72,7 @@ public final class Replay {
                 : resolveLoads(
                         load,
                         AutoscalerSpecs.asHpa(existing.getSpec()),
-                        new AutoscalerDryRun(api, settings, now).requests(autoscaler));
+                        new AutoscalerDryRun(api, settings, now).podRequests(autoscaler));
         return new Comparison(
                 Simulation.run(existing, settings, loads),
                 changed == null ? null : Simulation.run(changed, settings, loads));
@@ -81,7 +82,7 @@ public final class Replay {
     public Comparison compareOnHistory(
             HorizontalPodAutoscaler autoscaler, List<SpecChange> changes, PrometheusLoad load) {
         HorizontalPodAutoscaler changed = changes.isEmpty() ? null : withChanges(autoscaler, changes);
-        Map<String, Load> loads = load.read(autoscaler, new DecisionDryRun(api, settings, now).requests(autoscaler));
+        Map<String, Load> loads = load.read(autoscaler, new DecisionDryRun(api, settings, now).podRequests(autoscaler));
         return new Comparison(run(autoscaler, loads), changed == null ? null : run(changed, loads));
     }
 
@@ -96,7 +97,7 @@ public final class Replay {
         return Simulation.run(
                 autoscaler,
                 settings,
-                load.read(autoscaler, new AutoscalerDryRun(api, settings, now).requests(autoscaler)));
+                load.read(autoscaler, new AutoscalerDryRun(api, settings, now).podRequests(autoscaler)));
     }
 
     private static Autoscaler requireValid(Autoscaler autoscaler) {
@@ -154,12 +155,12 @@ public final class Replay {
 
     private Map<String, Load> resolveLoads(String load, HorizontalPodAutoscalerSpec spec, Map<String, Long> requests) {
         if (SYNTHETIC_LOADS.contains(load)) {
-            return Loads.generate(load, spec, requests);
+            return SyntheticLoads.generate(load, spec, requests);
         }
         try {
             return LoadFile.read(
                     Files.readAllBytes(Path.of(load)),
-                    spec.getMetrics().stream().map(Load::id).toList(),
+                    spec.getMetrics().stream().map(Load::metricId).toList(),
                     requests);
         } catch (IOException e) {
             throw new ReplayException("unknown load \"" + load + "\": use steps, spike, daily or a CSV file");

@@ -60,14 +60,14 @@ final class Simulation {
         this.loads = loads;
         Map<String, Long> requests = new HashMap<>();
         loads.forEach((metric, load) -> requests.put(metric, load.request()));
-        this.capacities = Capacity.of(spec, requests);
+        this.capacities = Capacity.byMetric(spec, requests);
     }
 
     /** A simulated pod, in its starting and ready states. */
-    private record Replica(String name, Instant readyAt, Pod starting, Pod running) {
+    private record Replica(String name, Instant readyAt, Pod startingPod, Pod runningPod) {
 
         Pod pod(Instant now) {
-            return isReady(now) ? running : starting;
+            return isReady(now) ? runningPod : startingPod;
         }
 
         boolean isReady(Instant now) {
@@ -75,7 +75,7 @@ final class Simulation {
         }
     }
 
-    /** Runs the simulation with the given load per {@linkplain Load#id metric}. */
+    /** Runs the simulation with the given load per {@linkplain Load#metricId metric}. */
     static Curve run(HorizontalPodAutoscalerSpec spec, Mode mode, HpaSettings settings, Map<String, Load> loads) {
         return new Simulation(spec, Scaler.of(spec, mode, settings), loads).run();
     }
@@ -110,13 +110,13 @@ final class Simulation {
         Instant start = times.getFirst();
         Instant end = times.getLast().plus(PERIOD);
         int min = Objects.requireNonNullElse(spec.getMinReplicas(), 1);
-        int first = Math.clamp((int) Math.ceil(load(start)), min, spec.getMaxReplicas());
+        int first = Math.clamp((int) Math.ceil(requiredReplicas(start)), min, spec.getMaxReplicas());
         resize(first, start.minus(Duration.ofHours(1)));
         List<CurvePoint> moments = new ArrayList<>();
         for (Instant now = start; now.isBefore(end); now = now.plus(PERIOD)) {
-            int ready = ready(now);
+            int ready = readyReplicas(now);
             resize(decide(now), now);
-            moments.add(new CurvePoint(now, load(now), ready, replicas.size()));
+            moments.add(new CurvePoint(now, requiredReplicas(now), ready, replicas.size()));
         }
         return new Curve(moments);
     }
@@ -132,19 +132,19 @@ final class Simulation {
         return scaler.scale(workload, new SimulatedMetrics(now), now);
     }
 
-    private int ready(Instant now) {
+    private int readyReplicas(Instant now) {
         return (int) replicas.stream().filter(each -> each.isReady(now)).count();
     }
 
     /** Returns the number of replicas needed to meet the target of the most demanding metric. */
-    private double load(Instant now) {
+    private double requiredReplicas(Instant now) {
         return capacities.entrySet().stream()
-                .mapToDouble(each -> Math.max(0, total(each.getKey(), now)) / (double) each.getValue())
+                .mapToDouble(each -> Math.max(0, totalLoad(each.getKey(), now)) / (double) each.getValue())
                 .max()
                 .orElse(0);
     }
 
-    private long total(String metric, Instant now) {
+    private long totalLoad(String metric, Instant now) {
         List<Point> points = loads.getOrDefault(metric, Load.NONE).points();
         int low = 0;
         int high = points.size();
@@ -165,11 +165,11 @@ final class Simulation {
             replicas.removeLast();
         }
         while (replicas.size() < desired) {
-            replicas.add(replica(now));
+            replicas.add(newReplica(now));
         }
     }
 
-    private Replica replica(Instant now) {
+    private Replica newReplica(Instant now) {
         String name = "pod-" + createdPods++;
         Instant ready = now.plus(POD_STARTUP_TIME);
         return new Replica(name, ready, pod(name, now, now, false), pod(name, now, ready, true));
@@ -181,7 +181,7 @@ final class Simulation {
         pod.withNewSpec().endSpec();
         for (MetricSpec metric : spec.getMetrics()) {
             Quantity request = new Quantity(BigDecimal.valueOf(
-                            loads.getOrDefault(Load.id(metric), Load.NONE).request(), 3)
+                            loads.getOrDefault(Load.metricId(metric), Load.NONE).request(), 3)
                     .toPlainString());
             if (metric.getResource() != null) {
                 requests.put(metric.getResource().getName(), request);
@@ -226,19 +226,19 @@ final class Simulation {
         public Map<String, Sample> resourceMetric(
                 String namespace, LabelSelector pods, String resource, @Nullable String container)
                 throws MissingException {
-            return ofPods(
+            return podSamples(
                     container == null ? "Resource/" + resource : "ContainerResource/" + container + "/" + resource);
         }
 
         @Override
         public Map<String, Sample> podsMetric(String namespace, LabelSelector pods, MetricIdentifier metric)
                 throws MissingException {
-            return ofPods("Pods/" + metric.getName());
+            return podSamples("Pods/" + metric.getName());
         }
 
-        private Map<String, Sample> ofPods(String metric) throws MissingException {
+        private Map<String, Sample> podSamples(String metric) throws MissingException {
             long total = requireAvailable(metric);
-            int ready = ready(now);
+            int ready = readyReplicas(now);
             Map<String, Sample> samples = new HashMap<>();
             replicas.forEach(each -> samples.put(each.name(), sample(each.isReady(now) ? total / ready : 0)));
             return samples;
@@ -257,13 +257,13 @@ final class Simulation {
 
         private Sample totalSample(String metric) throws MissingException {
             boolean isTotalValue = spec.getMetrics().stream()
-                    .anyMatch(each -> Load.id(each).equals(metric) && Capacity.isTotalValue(each));
-            long milli = Math.ceilDiv(requireAvailable(metric), isTotalValue ? Math.max(1, ready(now)) : 1);
+                    .anyMatch(each -> Load.metricId(each).equals(metric) && Capacity.isTotalValue(each));
+            long milli = Math.ceilDiv(requireAvailable(metric), isTotalValue ? Math.max(1, readyReplicas(now)) : 1);
             return new Sample(milli, now, PERIOD, null, null, maxReplicas.get(metric));
         }
 
         private long requireAvailable(String metric) throws MissingException {
-            long total = total(metric, now);
+            long total = totalLoad(metric, now);
             if (total == UNAVAILABLE) {
                 throw new MissingException("the load has no value");
             }

@@ -19,7 +19,7 @@ import java.util.regex.Pattern;
 public record SpecChange(List<String> path, JsonNode value) {
 
     private static final ObjectMapper JSON = new ObjectMapper();
-    private static final Pattern TEXT = Pattern.compile("(?<path>[A-Za-z]+(?:\\.[A-Za-z]+|\\[\\d+])*)=(?<value>.*)");
+    private static final Pattern SYNTAX = Pattern.compile("(?<path>[A-Za-z]+(?:\\.[A-Za-z]+|\\[\\d+])*)=(?<value>.*)");
 
     public SpecChange {
         path = List.copyOf(path);
@@ -27,17 +27,17 @@ public record SpecChange(List<String> path, JsonNode value) {
 
     /** @param text such as {@code behavior.scaleDown.stabilizationWindowSeconds=60} or {@code metrics[0].resource.target.averageUtilization=60} */
     public static SpecChange parse(String text) {
-        Matcher parts = TEXT.matcher(text);
+        Matcher parts = SYNTAX.matcher(text);
         if (!parts.matches()) {
             throw new ReplayException(
                     "\"" + text
                             + "\" is not a valid spec change: use a form such as behavior.scaleDown.stabilizationWindowSeconds=60");
         }
         List<String> path = List.of(parts.group("path").replace("]", "").split("[.\\[]"));
-        return new SpecChange(path, value(parts.group("value")));
+        return new SpecChange(path, parseValue(parts.group("value")));
     }
 
-    private static JsonNode value(String text) {
+    private static JsonNode parseValue(String text) {
         try {
             JsonNode value = JSON.readTree(text);
             return value.isMissingNode() ? TextNode.valueOf(text) : value;
@@ -53,22 +53,22 @@ public record SpecChange(List<String> path, JsonNode value) {
         String last = way.removeLast();
         for (String step : way) {
             at = at instanceof ArrayNode list
-                    ? list.path(index(step))
+                    ? list.path(parseIndex(step))
                     : at instanceof ObjectNode object && object.path(step).isMissingNode()
                             ? object.putObject(step)
                             : at.path(step);
         }
         if (at instanceof ObjectNode object) {
             object.set(last, value);
-        } else if (at instanceof ArrayNode list && list.has(index(last))) {
-            list.set(index(last), value);
+        } else if (at instanceof ArrayNode list && list.has(parseIndex(last))) {
+            list.set(parseIndex(last), value);
         } else {
             throw new ReplayException("the spec has no field " + String.join(".", path));
         }
     }
 
     /** Parses a path segment as an array index. For a field name, the result is out of range. */
-    private static int index(String step) {
+    private static int parseIndex(String step) {
         return Character.isDigit(step.charAt(0)) ? Integer.parseInt(step) : -1;
     }
 }

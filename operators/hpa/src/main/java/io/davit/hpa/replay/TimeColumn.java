@@ -17,7 +17,7 @@ import java.util.stream.Stream;
 /** Parses the times of a {@link LoadFile}: elapsed times, Unix times and timestamps, which default to UTC. */
 final class TimeColumn {
 
-    static final String EXPECTED = "a time such as 60, 1772359200 or 2026-01-31 12:00:00";
+    static final String EXPECTED_FORMATS = "a time such as 60, 1772359200 or 2026-01-31 12:00:00";
 
     private static final Pattern NUMBER = Pattern.compile("\\d{1,19}(?:[.,]\\d+)?(?:[eE]\\+?\\d{1,2})?");
     private static final Pattern ELAPSED = Pattern.compile("(\\d{1,4}):([0-5]\\d)(?::([0-5]\\d))?");
@@ -81,20 +81,20 @@ final class TimeColumn {
         Matcher timestamp = TIMESTAMP.matcher(cell);
         try {
             if (NUMBER.matcher(cell).matches()) {
-                return ofNumber(new BigDecimal(cell.replace(',', '.')));
+                return parseNumber(new BigDecimal(cell.replace(',', '.')));
             } else if (elapsed.matches()) {
                 return Instant.EPOCH.plus(Duration.parse("PT%sH%sM%sS"
                         .formatted(elapsed.group(1), elapsed.group(2), Objects.toString(elapsed.group(3), "0"))));
             } else if (timestamp.matches()) {
-                return ofTimestamp(timestamp);
+                return parseTimestamp(timestamp);
             }
         } catch (DateTimeException | ArithmeticException e) {
-            throw new IllegalArgumentException("expected " + EXPECTED, e);
+            throw new IllegalArgumentException("expected " + EXPECTED_FORMATS, e);
         }
-        throw new IllegalArgumentException("expected " + EXPECTED);
+        throw new IllegalArgumentException("expected " + EXPECTED_FORMATS);
     }
 
-    private Instant ofNumber(BigDecimal number) {
+    private Instant parseNumber(BigDecimal number) {
         BigDecimal seconds = number.multiply(secondsPerUnit);
         BigDecimal resolution = number.ulp().multiply(secondsPerUnit);
         while (seconds.compareTo(MAX_EPOCH_SECONDS) >= 0) {
@@ -107,13 +107,13 @@ final class TimeColumn {
         return Instant.ofEpochMilli(seconds.movePointRight(3).longValue());
     }
 
-    private Instant ofTimestamp(Matcher parts) {
+    private Instant parseTimestamp(Matcher parts) {
         int hour = number(parts, "hour");
         String half = parts.group("half");
         if (half != null) {
             hour = hour % 12 + (half.equalsIgnoreCase("PM") ? 12 : 0);
         }
-        return date(parts)
+        return parseDate(parts)
                 .atTime(hour, number(parts, "minute"))
                 .plus(Duration.parse("PT" + Objects.toString(parts.group("seconds"), "0") + "S"))
                 .toInstant(ZoneOffset.of(
@@ -121,7 +121,7 @@ final class TimeColumn {
     }
 
     /** The order of day and month does not affect the simulation of a single day. */
-    private LocalDate date(Matcher parts) {
+    private LocalDate parseDate(Matcher parts) {
         int first = number(parts, "first");
         int second = number(parts, "second");
         int third = number(parts, "third");

@@ -16,7 +16,8 @@ import java.util.stream.Stream;
 /** Parses the values of a {@link LoadFile}: quantities with either decimal separator and optional digit grouping. */
 final class ValueFormat {
 
-    private static final Set<String> MISSING = Set.of("", "-", "null", "nan", "na", "n/a", "#n/a", "none", "undefined");
+    private static final Set<String> MISSING_VALUE_MARKERS =
+            Set.of("", "-", "null", "nan", "na", "n/a", "#n/a", "none", "undefined");
     private static final Pattern VALUE = Pattern.compile(
             "\\+?(?<digits>[0-9.,' ’]*[0-9])(?<exponent>[eE][-+]?\\d{1,2})? ?(?:(?<suffix>[numkKMGT]|[KMGT]i)B?)?");
     private static final Pattern DECIMAL_POINT = Pattern.compile("(?:\\d*|[1-9]\\d{0,2}(?:[,' ’]\\d{3})+)(?:\\.\\d+)?");
@@ -51,8 +52,8 @@ final class ValueFormat {
      *
      * @throws IllegalArgumentException if the cell is not a quantity, or is ambiguous
      */
-    OptionalLong milli(String cell) {
-        if (MISSING.contains(cell.toLowerCase(Locale.ROOT))) {
+    OptionalLong parseMilli(String cell) {
+        if (MISSING_VALUE_MARKERS.contains(cell.toLowerCase(Locale.ROOT))) {
             return OptionalLong.empty();
         }
         Matcher value = VALUE.matcher(cell);
@@ -60,7 +61,7 @@ final class ValueFormat {
             throw new IllegalArgumentException("expected a non-negative quantity such as 45, 0.5 or 1500m");
         }
         String digits = value.group("digits");
-        String plain = separator(digits) == '.'
+        String plain = decimalSeparator(digits) == '.'
                 ? digits.replaceAll("[^0-9.]", "")
                 : digits.replaceAll("[^0-9,]", "").replace(',', '.');
         String amount = new BigDecimal(plain + Objects.toString(value.group("exponent"), "")).toPlainString();
@@ -68,7 +69,7 @@ final class ValueFormat {
         return OptionalLong.of(Sample.toMilli(new Quantity(amount, suffix.equals("K") ? "k" : suffix)));
     }
 
-    private char separator(String digits) {
+    private char decimalSeparator(String digits) {
         List<Character> possible = possibleSeparators(digits);
         if (possible.size() == 1) {
             return possible.getFirst();

@@ -43,27 +43,31 @@ public record RequestAdvice(Quantity lowerBound, Quantity target, Quantity upper
      * @param containers the number of containers in the pod, which share the per-pod minimum
      * @return empty without samples
      */
-    public static Optional<RequestAdvice> cpu(Collection<Sample> used, int containers) {
-        return of(used, used, (double) MIN_CPU / containers)
-                .map(bounds ->
-                        new RequestAdvice(cpu(bounds.lowerBound()), cpu(bounds.target()), cpu(bounds.upperBound())));
+    public static Optional<RequestAdvice> forCpu(Collection<Sample> used, int containers) {
+        return computeBounds(used, used, (double) MIN_CPU / containers)
+                .map(bounds -> new RequestAdvice(
+                        cpuQuantity(bounds.lowerBound()),
+                        cpuQuantity(bounds.target()),
+                        cpuQuantity(bounds.upperBound())));
     }
 
     /** Recommends a memory request, based on daily peak usage. */
-    public static Optional<RequestAdvice> memory(Collection<Sample> used, int containers) {
+    public static Optional<RequestAdvice> forMemory(Collection<Sample> used, int containers) {
         Map<Long, Sample> peaks = used.stream()
                 .collect(Collectors.toMap(
                         each -> each.timestamp().toEpochMilli() / DAY.toMillis(),
                         each -> each,
                         (one, other) -> one.milliValue() >= other.milliValue() ? one : other));
-        return of(used, peaks.values(), 1000.0 * MIN_MEMORY / containers)
+        return computeBounds(used, peaks.values(), 1000.0 * MIN_MEMORY / containers)
                 .map(bounds -> new RequestAdvice(
-                        memory(bounds.lowerBound()), memory(bounds.target()), memory(bounds.upperBound())));
+                        memoryQuantity(bounds.lowerBound()),
+                        memoryQuantity(bounds.target()),
+                        memoryQuantity(bounds.upperBound())));
     }
 
     private record Bounds(double lowerBound, double target, double upperBound) {}
 
-    private static Optional<Bounds> of(Collection<Sample> all, Collection<Sample> counted, double min) {
+    private static Optional<Bounds> computeBounds(Collection<Sample> all, Collection<Sample> counted, double min) {
         if (all.isEmpty()) {
             return Optional.empty();
         }
@@ -107,11 +111,11 @@ public record RequestAdvice(Quantity lowerBound, Quantity target, Quantity upper
         return Math.pow(2, -(double) Duration.between(sample.timestamp(), last).toMillis() / HALF_LIFE.toMillis());
     }
 
-    private static Quantity cpu(double milli) {
+    private static Quantity cpuQuantity(double milli) {
         return new Quantity(round(milli), "m");
     }
 
-    private static Quantity memory(double milli) {
+    private static Quantity memoryQuantity(double milli) {
         return new Quantity(round(milli / 1000 / MEBI), "Mi");
     }
 

@@ -43,7 +43,7 @@ public final class SelectorTracker {
     }
 
     /** Returns the HPAs that select any of these pods, as {@code namespace/name}. */
-    public synchronized List<String> of(List<Pod> pods) {
+    public synchronized List<String> findAutoscalers(List<Pod> pods) {
         Set<String> found = new TreeSet<>();
         for (Pod pod : pods) {
             SelectorKeys.ofObject(pod).stream()

@@ -92,7 +92,7 @@ final class TriggerCredentials {
         return new Endpoint(Endpoint.parse(trigger.url()), headers(trigger), tls());
     }
 
-    KafkaSecurity kafka(Trigger.Kafka kafka) throws MissingException {
+    KafkaSecurity kafkaSecurity(Trigger.Kafka kafka) throws MissingException {
         String username = data.getOrDefault("username", "").strip();
         if (kafka.sasl() != null && (username.isEmpty() || password().isEmpty())) {
             throw invalid("must have a username and a password for SASL");

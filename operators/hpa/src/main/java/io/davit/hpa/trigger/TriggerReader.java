@@ -81,7 +81,8 @@ public final class TriggerReader implements AutoCloseable {
                 statuses.add(BoundedHttpClient.await(
                         tasks.get(i), Duration.ofNanos(deadline - System.nanoTime()), timeout.plus(GRACE_PERIOD)));
             } catch (MissingException e) {
-                statuses.add(new TriggerStatus(triggers.get(i).name(), null, message(String.valueOf(e.getMessage()))));
+                statuses.add(new TriggerStatus(
+                        triggers.get(i).name(), null, sanitizeMessage(String.valueOf(e.getMessage()))));
             }
         }
         return statuses;
@@ -93,20 +94,20 @@ public final class TriggerReader implements AutoCloseable {
         Request request = new Request(namespace, trigger, credentials);
         if (trigger.prometheus() != null) {
             QueryResult result = request.query(trigger.prometheus().query()).select(null);
-            return status(
+            return toStatus(
                     trigger, result.sum(), Sample.firstGap(result.samples()).orElse(null));
         }
         Trigger.Kafka kafka = trigger.kafka();
         if (kafka != null) {
-            ConsumerLag lag = ConsumerLag.read(brokers, namespace, kafka, credentials.kafka(kafka));
+            ConsumerLag lag = ConsumerLag.read(brokers, namespace, kafka, credentials.kafkaSecurity(kafka));
             return new TriggerStatus(
                     trigger.name(),
                     Long.toString(lag.records()),
-                    lag.gap() == null ? null : message(lag.gap()),
+                    lag.gap() == null ? null : sanitizeMessage(lag.gap()),
                     kafka.allowIdleConsumers() ? null : lag.partitions());
         }
         if (trigger.http() != null) {
-            return status(trigger, number(request.get(), trigger.http().jsonPointer()), null);
+            return toStatus(trigger, extractNumber(request.get(), trigger.http().jsonPointer()), null);
         }
         String type = Objects.requireNonNull(trigger.custom()).type();
         TriggerSource source = sources.get(type);
@@ -114,11 +115,11 @@ public final class TriggerReader implements AutoCloseable {
             throw new MissingException("the operator has no TriggerSource of type %s, only %s"
                     .formatted(type, new TreeSet<>(sources.keySet())));
         }
-        return status(trigger, source.read(request), null);
+        return toStatus(trigger, source.read(request), null);
     }
 
     /** Many servers report an unknown value as -1. */
-    private static TriggerStatus status(Trigger trigger, double value, @Nullable String gap) throws MissingException {
+    private static TriggerStatus toStatus(Trigger trigger, double value, @Nullable String gap) throws MissingException {
         if (!Double.isFinite(value) || value < 0) {
             throw new MissingException("the value " + value + " is not a non-negative number");
         }
@@ -128,16 +129,16 @@ public final class TriggerReader implements AutoCloseable {
                 .setScale(9, RoundingMode.CEILING)
                 .stripTrailingZeros()
                 .toPlainString();
-        return new TriggerStatus(trigger.name(), decimal, gap == null ? null : message(gap));
+        return new TriggerStatus(trigger.name(), decimal, gap == null ? null : sanitizeMessage(gap));
     }
 
-    private static String message(String text) {
+    private static String sanitizeMessage(String text) {
         return Messages.redact(
                 text.length() <= MAX_MESSAGE_LENGTH ? text : text.substring(0, MAX_MESSAGE_LENGTH) + "…");
     }
 
     /** The messages do not quote the response, which the Autoscaler's readers may not be allowed to see. */
-    private static double number(String body, String pointer) throws MissingException {
+    private static double extractNumber(String body, String pointer) throws MissingException {
         JsonNode value;
         try {
             value = JSON.readTree(body).at(pointer);

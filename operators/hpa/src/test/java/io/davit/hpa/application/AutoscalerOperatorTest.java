@@ -265,11 +265,11 @@ class AutoscalerOperatorTest {
                 .serverSideApply();
     }
 
-    private void autoscale(String fields) {
-        autoscale(name, fields);
+    private void applyAutoscaler(String fields) {
+        applyAutoscaler(name, fields);
     }
 
-    private void autoscale(String autoscaler, String fields) {
+    private void applyAutoscaler(String autoscaler, String fields) {
         apply("""
                 apiVersion: davit.io/v1
                 kind: Autoscaler
@@ -278,7 +278,7 @@ class AutoscalerOperatorTest {
                 """.formatted(autoscaler, name, fields));
     }
 
-    private static String http(String url, String more) {
+    private static String httpTrigger(String url, String more) {
         return "triggers: [{name: queue, url: '%s', http: {jsonPointer: /queue/length}, target: {averageValue: 10}, %s}]"
                 .formatted(url, more);
     }
@@ -302,7 +302,7 @@ class AutoscalerOperatorTest {
                 .pollInterval(Duration.ofMillis(100))
                 .untilAsserted(() -> {
                     if (operators.isIdle()) {
-                        operators.advance(Duration.ofSeconds(15));
+                        operators.advanceClock(Duration.ofSeconds(15));
                     }
                     assertion.run();
                 });
@@ -332,7 +332,7 @@ class AutoscalerOperatorTest {
     @Test
     void scalesToAndFromZeroAndFallsBack() {
         BODIES.put("/default/api/v1/query", vector(70));
-        autoscale(
+        applyAutoscaler(
                 "fallback: {replicas: 2}, cooldownPeriod: 1m, triggers: [{name: queue, prometheus: {query: jobs}, target: {averageValue: 10}}]");
         eventually(() -> assertThat(replicas()).isEqualTo(7));
         assertThat(REQUESTS).containsEntry("/default/api/v1/query", "null, default");
@@ -358,7 +358,8 @@ class AutoscalerOperatorTest {
     void sendsCredentialsOnlyFromALabeledSecret() {
         BODIES.put("/allowed/login", "{\"queue\": {\"length\": \"30\"}}");
         createSecret(Map.of("token", "abc\n"), "false");
-        autoscale(http(url("/allowed/login"), "secretRef: {name: %s}, headers: {X-Scope-OrgID: a}".formatted(name)));
+        applyAutoscaler(httpTrigger(
+                url("/allowed/login"), "secretRef: {name: %s}, headers: {X-Scope-OrgID: a}".formatted(name)));
         awaitNotReady(name, "FailedGetMetric", "lacks the label hpa.davit.io/credentials=true");
         assertThat(REQUESTS).doesNotContainKey("/allowed/login");
 
@@ -377,7 +378,7 @@ class AutoscalerOperatorTest {
         String authority = Pem.certificates(List.of(KEYRING.authority()));
         Credential user = KEYRING.client("tenant", List.of());
         createSecret(Map.of("ca.crt", authority, "tls.crt", user.certificatePem(), "tls.key", user.keyPem()), "true");
-        autoscale(
+        applyAutoscaler(
                 "triggers: [{name: queue, url: '%s', secretRef: {name: %s}, prometheus: {query: jobs}, target: {averageValue: 10}}]"
                         .formatted(secureUrl(), name));
         eventually(() -> assertThat(replicas()).isEqualTo(2));
@@ -393,10 +394,10 @@ class AutoscalerOperatorTest {
     @Test
     void reachesNothingOutsideOfTheAllowlist() {
         BODIES.put("/internal", "{\"queue\": {\"length\": 30}}");
-        autoscale(http(url("/internal"), ""));
+        applyAutoscaler(httpTrigger(url("/internal"), ""));
         awaitNotReady(name, "FailedGetMetric", "is not an allowed endpoint");
 
-        autoscale(http(url("/allowed/redirect"), ""));
+        applyAutoscaler(httpTrigger(url("/allowed/redirect"), ""));
         awaitNotReady(name, "FailedGetMetric", "HTTP status 302 (redirects are not followed)");
 
         try (BoundedHttpClient http = new BoundedHttpClient(new EndpointAllowlist(List.of(), List.of()))) {
@@ -410,7 +411,7 @@ class AutoscalerOperatorTest {
 
     @Test
     void rejectsUnusableResponses() {
-        autoscale(http(url("/allowed/odd"), ""));
+        applyAutoscaler(httpTrigger(url("/allowed/odd"), ""));
         Map.of(
                         "{}",
                         "has nothing at '/queue/length'",
@@ -436,19 +437,19 @@ class AutoscalerOperatorTest {
                 spec: {maxReplicas: 1, scaleTargetRef: {apiVersion: apps/v1, kind: Deployment, name: %1$s}}
                 """.formatted(name);
         apply(hpa);
-        autoscale("paused: true, " + http(url("/allowed/shared"), ""));
+        applyAutoscaler("paused: true, " + httpTrigger(url("/allowed/shared"), ""));
         awaitNotReady(name, "TargetConflict", "HorizontalPodAutoscaler " + name + " also scales");
 
-        autoscale("recommendOnly: true, " + http(url("/allowed/shared"), ""));
+        applyAutoscaler("recommendOnly: true, " + httpTrigger(url("/allowed/shared"), ""));
         eventually(
                 () -> assertThat(status(name).path("desiredReplicas").asInt()).isEqualTo(3));
         assertThat(replicas()).isZero();
 
         client.resource(hpa).delete();
-        autoscale(http(url("/allowed/shared"), ""));
+        applyAutoscaler(httpTrigger(url("/allowed/shared"), ""));
         eventually(() -> assertThat(replicas()).isEqualTo(3));
 
-        autoscale("younger", "paused: true, pausedReplicas: 9, " + http(url("/allowed/shared"), ""));
+        applyAutoscaler("younger", "paused: true, pausedReplicas: 9, " + httpTrigger(url("/allowed/shared"), ""));
         awaitNotReady("younger", "TargetConflict", "Autoscaler " + name + " also scales");
         assertThat(replicas()).isEqualTo(3);
     }
@@ -458,11 +459,11 @@ class AutoscalerOperatorTest {
         BODIES.put("/allowed/plain", "40\n");
         String trigger = "triggers: [{name: queue, url: '%s', custom: {type: plain-text}, target: {averageValue: 10}}]"
                 .formatted(url("/allowed/plain"));
-        autoscale("paused: true, pausedReplicas: 1, " + trigger);
+        applyAutoscaler("paused: true, pausedReplicas: 1, " + trigger);
         eventually(() -> assertThat(replicas()).isEqualTo(1));
         assertThat(REQUESTS).doesNotContainKey("/allowed/plain");
 
-        autoscale(trigger);
+        applyAutoscaler(trigger);
         eventually(() -> assertThat(replicas()).isEqualTo(4));
 
         autoscaler()
@@ -474,20 +475,20 @@ class AutoscalerOperatorTest {
 
     @Test
     void reportsInvalidSpecsAndMissingTargets() {
-        assertThatThrownBy(() -> autoscale(
+        assertThatThrownBy(() -> applyAutoscaler(
                         "triggers: [{name: a, secretRef: {name: b}, prometheus: {query: c}, target: {value: 1}}]"))
                 .hasMessageContaining("url is required");
-        autoscale("schedules: [{start: noon, end: '0 18 * * *', replicas: 1}]");
+        applyAutoscaler("schedules: [{start: noon, end: '0 18 * * *', replicas: 1}]");
         awaitNotReady(name, "InvalidSpec", "spec.schedules[0]: 'noon' is not a cron expression");
 
         client.apps().deployments().withName(name).delete();
-        autoscale("schedules: [{start: '0 8 * * *', end: '0 18 * * *', replicas: 1}]");
+        applyAutoscaler("schedules: [{start: '0 8 * * *', end: '0 18 * * *', replicas: 1}]");
         awaitNotReady(name, "FailedGetScale", "not found");
     }
 
-    private String queue(Object length) {
+    private String stubQueueTrigger(Object length) {
         BODIES.put("/allowed/" + name, "{\"queue\": {\"length\": " + length + "}}");
-        return http(url("/allowed/" + name), "");
+        return httpTrigger(url("/allowed/" + name), "");
     }
 
     private Resource<GenericKubernetesResource> autoscaler() {
@@ -518,12 +519,12 @@ class AutoscalerOperatorTest {
 
     @Test
     void exportsEveryValueAsAMetricButThrottlesStatusWrites() {
-        autoscale("pollingInterval: 1s, " + queue(21));
+        applyAutoscaler("pollingInterval: 1s, " + stubQueueTrigger(21));
         eventually(() -> assertThat(status(name).toString()).contains("ReadyForNewScale"));
         Set<String> versions = new HashSet<>();
         for (int length = 22; length < 30; length++) {
             double expected = length;
-            queue(length);
+            stubQueueTrigger(length);
             Await.atMost(Duration.ofSeconds(60))
                     .untilAsserted(() -> assertThat(gauge("trigger.value")).contains(expected));
             versions.add(autoscaler().get().getMetadata().getResourceVersion());
@@ -533,7 +534,7 @@ class AutoscalerOperatorTest {
         eventually(
                 () -> assertThat(status(name).at("/triggers/0/value").asText()).isEqualTo("29"));
 
-        queue("null");
+        stubQueueTrigger("null");
         eventually(
                 () -> assertThat(List.of(gauge("ready"), gauge("trigger.up"))).containsOnly(Optional.of(0.0)));
         autoscaler().delete();
@@ -542,7 +543,7 @@ class AutoscalerOperatorTest {
 
     @Test
     void pollsAtItsInterval() {
-        autoscale("pollingInterval: 10m, " + queue(1.0 / 3600));
+        applyAutoscaler("pollingInterval: 10m, " + stubQueueTrigger(1.0 / 3600));
         Instant start = application.getBean(OperatorClock.class).now();
         eventually(() -> assertThat(COUNTS.get("/allowed/" + name)).isGreaterThan(1));
 
@@ -552,7 +553,7 @@ class AutoscalerOperatorTest {
 
     @Test
     void warnsWhenDeletedAtZero() {
-        autoscale(queue(0));
+        applyAutoscaler(stubQueueTrigger(0));
         eventually(() -> assertThat(status(name).has("inactiveSince")).isTrue());
         assertThat(autoscaler().get().getFinalizers()).isEmpty();
 
@@ -563,7 +564,7 @@ class AutoscalerOperatorTest {
 
     @Test
     void restoresReplicasEvenIfDeletedWhileTheOperatorIsDown() {
-        autoscale("replicasOnDeletion: 2, " + queue(0));
+        applyAutoscaler("replicasOnDeletion: 2, " + stubQueueTrigger(0));
         eventually(() -> assertThat(status(name).has("inactiveSince")).isTrue());
 
         application.close();
@@ -577,7 +578,7 @@ class AutoscalerOperatorTest {
 
     @Test
     void canBeDeletedAfterItsTarget() {
-        autoscale("replicasOnDeletion: 2, " + queue(0));
+        applyAutoscaler("replicasOnDeletion: 2, " + stubQueueTrigger(0));
         eventually(() -> assertThat(autoscaler().get().getFinalizers()).hasSize(1));
 
         client.apps().deployments().withName(name).delete();
@@ -597,10 +598,10 @@ class AutoscalerOperatorTest {
           "path": "/spec/versions/0/schema/openAPIV3Schema/properties/spec/properties/pollingInterval"}]""");
         Await.atMost(Duration.ofSeconds(60))
                 .ignoreExceptions()
-                .untilAsserted(() -> autoscale("pollingInterval: often, " + queue(0)));
+                .untilAsserted(() -> applyAutoscaler("pollingInterval: often, " + stubQueueTrigger(0)));
         awaitNotReady(name, "Unreadable", "pollingInterval");
 
-        autoscale(queue(20));
+        applyAutoscaler(stubQueueTrigger(20));
         eventually(() -> assertThat(replicas()).isEqualTo(2));
     }
 
@@ -617,7 +618,7 @@ class AutoscalerOperatorTest {
                             "pass",
                             KafkaBroker.PASSWORD),
                     "true");
-            autoscale("""
+            applyAutoscaler("""
         cooldownPeriod: 1m, triggers: [{name: lag, target: {averageValue: 10},
           kafka: {bootstrapServers: ['%s'], consumerGroup: orders, topics: [orders], sasl: SCRAM-SHA-512},
           secretRef: {name: %s}, secretKeys: {ca.crt: ca, username: user, password: pass}}]""".formatted(broker.sasl, name));
@@ -654,6 +655,7 @@ class AutoscalerOperatorTest {
     private static Prometheus prometheus(HttpsServer secure, @Nullable Path caFile) {
         String url = "https://127.0.0.1:" + secure.getAddress().getPort() + "/own";
         return Objects.requireNonNull(
-                new HpaProperties.PrometheusServer(url, Duration.ofSeconds(30), null, null, caFile, Map.of()).client());
+                new HpaProperties.PrometheusServer(url, Duration.ofSeconds(30), null, null, caFile, Map.of())
+                        .prometheusClient());
     }
 }

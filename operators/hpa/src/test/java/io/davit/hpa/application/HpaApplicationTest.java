@@ -213,7 +213,7 @@ class HpaApplicationTest {
 
     /** Lets the operator look at everything again. */
     private static void advanceClock(Duration time) throws Exception {
-        operators.advance(time);
+        operators.advanceClock(time);
         await("quiet", operators::isIdle);
     }
 

@@ -173,7 +173,7 @@ class AutoscalerDecisionTest {
     }
 
     @Test
-    void metricsScaleAboveASchedule() {
+    void metricsCanScaleAboveTheScheduledReplicas() {
         spec = spec(QUEUE + OFFICE_HOURS);
         assertThat(evaluateAt("2026-03-27T08:00:00Z")).isEqualTo(3);
         assertThat(evaluateAfter(1, "50")).isEqualTo(5);

@@ -25,7 +25,7 @@ class ExplanationTest {
                 Mode.STANDARD,
                 false,
                 Pods.NOW);
-        return Explanation.of(decision, Tolerances.of(parsed.getBehavior(), HpaSettings.DEFAULT));
+        return Explanation.render(decision, Tolerances.of(parsed.getBehavior(), HpaSettings.DEFAULT));
     }
 
     @Test

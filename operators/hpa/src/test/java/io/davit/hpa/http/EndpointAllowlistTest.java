@@ -49,7 +49,7 @@ class EndpointAllowlistTest {
                 "http://rabbit.myshop.svc",
                 "http://rabbit.shop.svc.example.com"
             })
-    void rejectsOtherUrls(String url) {
+    void rejectsUrlsThatMatchNoPattern(String url) {
         assertThatThrownBy(() -> ALLOWLIST.check(endpoint(url), "shop")).isInstanceOf(MissingException.class);
     }
 

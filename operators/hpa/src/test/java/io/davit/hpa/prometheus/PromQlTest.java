@@ -29,7 +29,7 @@ class PromQlTest {
                 "sum(",
                 ""
             })
-    void leavesEverythingElseUnchanged(String query) {
+    void doesNotRewriteRangeSelectorsLiteralsOrTimestampArguments(String query) {
         assertThat(PromQl.withMaxAge(query, Duration.ofMinutes(1))).isEqualTo(query);
     }
 }

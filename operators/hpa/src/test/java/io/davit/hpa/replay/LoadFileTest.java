@@ -47,7 +47,7 @@ class LoadFileTest {
                 "3/1/2026 11:45 AM,1234.5\n3/1/2026 12:15 PM,12",
                 "minutes,other,queue\n0,1,1234.5\n15,2,\n30,3,12"
             })
-    void readsExportsOfTheSameLoad(String text) {
+    void parsesCommonCsvTimeAndNumberFormats(String text) {
         assertThat(read(text)).isEqualTo("0=1234500 1800=12000");
         assertThat(read(text.replace("\uFEFF", "").getBytes(StandardCharsets.UTF_16), QUEUE))
                 .isEqualTo(read(text));
@@ -72,7 +72,7 @@ class LoadFileTest {
             0,1~1772359200,2                     | at most 366 can be simulated
             time,queue                           | the load has no line with a time
             """)
-    void rejectsWhatIsInvalidOrAmbiguous(String lines, String message) {
+    void rejectsInvalidOrAmbiguousFiles(String lines, String message) {
         assertThatThrownBy(() -> read(lines.replace('~', '\n')))
                 .isInstanceOf(ReplayException.class)
                 .hasMessageContaining(message);

@@ -33,7 +33,8 @@ class SimulationTest {
     }
 
     private static Curve run(HorizontalPodAutoscalerSpec spec, String load) {
-        return Simulation.run(spec, Mode.STANDARD, HpaSettings.DEFAULT, Loads.generate(load, DEFAULT_SPEC, REQUESTS));
+        return Simulation.run(
+                spec, Mode.STANDARD, HpaSettings.DEFAULT, SyntheticLoads.generate(load, DEFAULT_SPEC, REQUESTS));
     }
 
     @Test
@@ -41,7 +42,7 @@ class SimulationTest {
         Curve curve = run(DEFAULT_SPEC, "steps");
 
         assertThat(curve.duration()).isEqualTo(Duration.ofHours(2));
-        assertThat(curve.peak()).isBetween(9, 10);
+        assertThat(curve.peakReplicas()).isBetween(9, 10);
         assertThat(curve.points().getLast().replicas()).isBetween(2, 3);
         assertThat(curve.flapCount()).isZero();
         assertThat(curve.underprovisionedTime()).isBetween(Duration.ofSeconds(30), Duration.ofMinutes(5));
@@ -52,14 +53,14 @@ class SimulationTest {
         Curve hasty = run(spec(SPEC + "behavior: {scaleDown: {stabilizationWindowSeconds: 0}}"), "spike");
         Comparison comparison = new Comparison(run(DEFAULT_SPEC, "spike"), hasty);
 
-        assertThat(hasty.flapCount()).isGreaterThan(comparison.current().flapCount());
-        assertThat(hasty.replicaHours()).isLessThan(comparison.current().replicaHours());
+        assertThat(hasty.flapCount()).isGreaterThan(comparison.currentCurve().flapCount());
+        assertThat(hasty.replicaHours()).isLessThan(comparison.currentCurve().replicaHours());
         assertThat(comparison.summary())
                 .matches(
                         "With the change, the autoscaler would reverse \\d+ scaling actions instead of 0, peak at .* replica-hours instead of .*");
-        assertThat(comparison.text().lines()).hasSizeBetween(15, 20).allMatch(line -> line.length() <= 105);
-        assertThat(comparison.text()).contains("+ with the change");
-        assertThat(comparison.svg()).startsWith("<svg").endsWith("</svg>\n").contains("with the change");
+        assertThat(comparison.toAsciiChart().lines()).hasSizeBetween(15, 20).allMatch(line -> line.length() <= 105);
+        assertThat(comparison.toAsciiChart()).contains("+ with the change");
+        assertThat(comparison.toSvg()).startsWith("<svg").endsWith("</svg>\n").contains("with the change");
     }
 
     @ParameterizedTest
@@ -72,10 +73,10 @@ class SimulationTest {
             })
     void supportsEachMetricType(String metric) {
         HorizontalPodAutoscalerSpec spec = spec("minReplicas: 1\nmaxReplicas: 10\nmetrics: [%s]".formatted(metric));
-        Map<String, Load> load = Loads.generate("steps", spec, Map.of("ContainerResource/app/cpu", 500L));
+        Map<String, Load> load = SyntheticLoads.generate("steps", spec, Map.of("ContainerResource/app/cpu", 500L));
 
         assertThat(Simulation.run(spec, Mode.STANDARD, HpaSettings.DEFAULT, load)
-                        .peak())
+                        .peakReplicas())
                 .isBetween(8, 10);
     }
 
@@ -87,7 +88,7 @@ class SimulationTest {
                 REQUESTS);
 
         assertThat(Simulation.run(DEFAULT_SPEC, Mode.STANDARD, HpaSettings.DEFAULT, load)
-                        .peak())
+                        .peakReplicas())
                 .as("1000m / (80 % of 200m)")
                 .isEqualTo(7);
     }

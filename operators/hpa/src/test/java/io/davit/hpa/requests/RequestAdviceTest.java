@@ -24,7 +24,7 @@ class RequestAdviceTest {
 
     @Test
     void recommendsThe90thPercentilePlusAMargin() {
-        RequestAdvice advice = RequestAdvice.cpu(usageSamples(1000, minute -> minute % 100 + 1), 1)
+        RequestAdvice advice = RequestAdvice.forCpu(usageSamples(1000, minute -> minute % 100 + 1), 1)
                 .orElseThrow();
 
         assertThat(advice.target()).hasToString("105m"); // 91 and 15 %: later values count a little more
@@ -33,11 +33,11 @@ class RequestAdviceTest {
 
     @Test
     void confidenceGrowsWithMoreSamples() {
-        assertThat(RequestAdvice.cpu(usageSamples(1441, unused -> 100), 1)
+        assertThat(RequestAdvice.forCpu(usageSamples(1441, unused -> 100), 1)
                         .orElseThrow()
                         .upperBound())
                 .hasToString("230m"); // a day doubles it
-        assertThat(RequestAdvice.cpu(usageSamples(7 * 1440 + 1, unused -> 100), 1)
+        assertThat(RequestAdvice.forCpu(usageSamples(7 * 1440 + 1, unused -> 100), 1)
                         .orElseThrow()
                         .upperBound())
                 .hasToString("132m"); // a week adds a seventh
@@ -47,14 +47,14 @@ class RequestAdviceTest {
     void oldSamplesDecay() {
         List<Sample> quieter = usageSamples(8 * 1440, minute -> minute < 4 * 1440 ? 1000 : 100);
 
-        assertThat(RequestAdvice.cpu(quieter, 1).orElseThrow().target()).hasToString("115m");
+        assertThat(RequestAdvice.forCpu(quieter, 1).orElseThrow().target()).hasToString("115m");
     }
 
     @Test
     void usesDailyPeaksForMemory() {
         long mebi = 1000L * 1024 * 1024;
 
-        assertThat(RequestAdvice.memory(usageSamples(1440, minute -> (minute == 7 ? 1000 : 300) * mebi), 1)
+        assertThat(RequestAdvice.forMemory(usageSamples(1440, minute -> (minute == 7 ? 1000 : 300) * mebi), 1)
                         .orElseThrow()
                         .target())
                 .hasToString("1150Mi");
@@ -62,14 +62,14 @@ class RequestAdviceTest {
 
     @Test
     void dividesThePodMinimumAmongContainers() {
-        assertThat(RequestAdvice.cpu(usageSamples(10, unused -> 0), 1)
+        assertThat(RequestAdvice.forCpu(usageSamples(10, unused -> 0), 1)
                         .orElseThrow()
                         .target())
                 .hasToString("25m");
-        assertThat(RequestAdvice.memory(usageSamples(10, unused -> 0), 2)
+        assertThat(RequestAdvice.forMemory(usageSamples(10, unused -> 0), 2)
                         .orElseThrow()
                         .target())
                 .hasToString("125Mi");
-        assertThat(RequestAdvice.cpu(List.of(), 1)).isEmpty();
+        assertThat(RequestAdvice.forCpu(List.of(), 1)).isEmpty();
     }
 }

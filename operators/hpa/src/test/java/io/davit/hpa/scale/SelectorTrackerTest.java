@@ -37,7 +37,7 @@ class SelectorTrackerTest {
         put("shop/other", "app=db");
         put("bank/same", "app=web");
 
-        assertThat(selectorTracker.of(List.of(WEB))).containsExactly("shop/one", "shop/three", "shop/two");
+        assertThat(selectorTracker.findAutoscalers(List.of(WEB))).containsExactly("shop/one", "shop/three", "shop/two");
     }
 
     @Test
@@ -47,6 +47,6 @@ class SelectorTrackerTest {
         put("shop/two", "app=web");
         selectorTracker.remove(Key.parse("shop/two"));
 
-        assertThat(selectorTracker.of(List.of(WEB))).isEmpty();
+        assertThat(selectorTracker.findAutoscalers(List.of(WEB))).isEmpty();
     }
 }

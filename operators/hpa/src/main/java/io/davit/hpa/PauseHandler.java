@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.Map;
 
 /** Suspends scaling for an HPA with the pause annotation, and reports that in the {@code ScalingActive} condition. */
-public final class Pause {
+public final class PauseHandler {
 
     public static final String ANNOTATION = "hpa.davit.io/paused";
     private static final String SCALING_ACTIVE = "ScalingActive";
@@ -19,7 +19,7 @@ public final class Pause {
 
     private final Cluster cluster;
 
-    Pause(Cluster cluster) {
+    PauseHandler(Cluster cluster) {
         this.cluster = cluster;
     }
 

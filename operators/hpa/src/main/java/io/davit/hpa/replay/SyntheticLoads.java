@@ -13,7 +13,7 @@ import java.util.Objects;
 import java.util.function.DoubleUnaryOperator;
 
 /** Generates synthetic loads. */
-final class Loads {
+final class SyntheticLoads {
 
     /** A Monday, so that schedules for weekdays apply. */
     private static final Instant START = Instant.parse("2000-01-03T00:00:00Z");
@@ -21,19 +21,19 @@ final class Loads {
     private static final Duration STEP = Duration.ofSeconds(15);
     private static final double MINUTES_PER_DAY = 1440;
 
-    private Loads() {}
+    private SyntheticLoads() {}
 
     /**
      * Generates a load that ranges from the workload's minimum to nearly its maximum replicas.
      *
      * @param kind {@code steps}, {@code spike} or {@code daily}
-     * @param requests the per-pod request by {@linkplain Load#id metric}
+     * @param requests the per-pod request by {@linkplain Load#metricId metric}
      */
     static Map<String, Load> generate(String kind, HorizontalPodAutoscalerSpec spec, Map<String, Long> requests) {
         double min = Objects.requireNonNullElse(spec.getMinReplicas(), 1);
         double range = 0.9 * spec.getMaxReplicas() - min;
         return switch (kind) {
-            case "steps" -> sample(120, minute -> min + range * step(minute), spec, requests);
+            case "steps" -> sample(120, minute -> min + range * stepLoad(minute), spec, requests);
             case "spike" ->
                 sample(120, minute -> min + range * (minute % 20 >= 10 && minute % 20 < 12 ? 1 : 0.2), spec, requests);
             case "daily" ->
@@ -46,7 +46,7 @@ final class Loads {
         };
     }
 
-    private static double step(double minute) {
+    private static double stepLoad(double minute) {
         return new double[] {0, 0.5, 1, 0.5, 0}[(int) (minute / 24)];
     }
 
@@ -58,7 +58,7 @@ final class Loads {
             Map<String, Long> requests) {
         Map<String, Load> loads = new LinkedHashMap<>();
         // Without metrics, the load only sets the period during which schedules are simulated.
-        Map<String, Long> capacities = spec.getMetrics().isEmpty() ? Map.of("", 0L) : Capacity.of(spec, requests);
+        Map<String, Long> capacities = spec.getMetrics().isEmpty() ? Map.of("", 0L) : Capacity.byMetric(spec, requests);
         capacities.forEach((metric, capacity) -> {
             List<Point> points = new ArrayList<>();
             for (Duration at = Duration.ZERO; at.toSeconds() < minutes * 60; at = at.plus(STEP)) {
