@@ -65,7 +65,7 @@ final class Browser implements AutoCloseable {
                 .redirectErrorStream(true)
                 .start();
         try {
-            String sessions = "http://127.0.0.1:" + port(driver.inputReader()) + "/session";
+            String sessions = "http://127.0.0.1:" + readPort(driver.inputReader()) + "/session";
             session = sessions + "/"
                     + send("POST", sessions, capabilities()).path("sessionId").asString();
             resize(1360, 850, 1);
@@ -181,7 +181,7 @@ final class Browser implements AutoCloseable {
     void checkAccessibility(String name) {
         screenshot(name);
         if (!run("return 'axe' in window").asBoolean()) {
-            run(axe());
+            run(axeScript());
         }
         JsonNode findings = run("return axe.run({ resultTypes: ['violations'], preload: false }).then(result =>"
                 + " result.violations.flatMap(rule => rule.nodes.map(node => `${rule.id}: ${node.html}:"
@@ -254,7 +254,7 @@ final class Browser implements AutoCloseable {
         return value;
     }
 
-    private static String port(BufferedReader reader) throws IOException {
+    private static String readPort(BufferedReader reader) throws IOException {
         for (String line = reader.readLine(); line != null; line = reader.readLine()) {
             Matcher started = STARTED.matcher(line);
             if (started.find()) {
@@ -274,7 +274,7 @@ final class Browser implements AutoCloseable {
         }
     }
 
-    private static String axe() {
+    private static String axeScript() {
         try (InputStream in = Objects.requireNonNull(Browser.class.getResourceAsStream("/axe.min.js"))) {
             return new String(in.readAllBytes(), UTF_8);
         } catch (IOException e) {

@@ -11,7 +11,7 @@ import io.davit.app.server.ServerAddresses;
 import io.davit.app.up.KubeconfigSecret;
 import io.davit.app.up.flags.ControllerNames;
 import io.davit.kubelet.KubeletController;
-import io.davit.scheduler.autoscaler.ScaleDownTimes;
+import io.davit.scheduler.autoscaler.ScaleDownDelays;
 import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.LocalObjectReference;
@@ -70,7 +70,9 @@ class ChartsTest {
                 temp.resolve("kubeconfig"),
                 Duration.ofMinutes(5),
                 ControllerNames.withNodes(
-                        ControllerNames.available(), KubeletController.defaultNodes(2), ScaleDownTimes.DEFAULT),
+                        ControllerNames.availableControllers(),
+                        KubeletController.defaultNodes(2),
+                        ScaleDownDelays.DEFAULT),
                 null,
                 false,
                 ServerAddresses.LOOPBACK,
@@ -176,7 +178,7 @@ class ChartsTest {
     }
 
     @Test
-    void argoCdAndFluxKeepWhatHelmKeeps() throws Exception {
+    void crdsAndKeptResourcesDisableArgoCdAndFluxPruning() throws Exception {
         assertThat(manifests(helm(
                         "template davit " + OPERATORS + SCHEDULES + ",admission-webhooks.scan.policyReports=true")))
                 .filteredOn(object -> object.getKind().equals("CustomResourceDefinition")
@@ -190,7 +192,7 @@ class ChartsTest {
     }
 
     @Test
-    void crdsOfOthersAreOmittedWithoutLookup() throws Exception {
+    void helmTemplateOmitsInstalledOrExcludedCrds() throws Exception {
         String reports = "template davit ../../charts/admission-webhooks --set scan.policyReports=true";
         String etcd = "template davit ../../charts/etcd-snapshot --set crds.exclude=";
 
@@ -312,7 +314,7 @@ class ChartsTest {
                 .getToken();
         ClientConfig blue = new ClientConfig(
                 host.address(), ClientConfig.read(host.kubeconfig()).caCertificates(), false, null, token, "strict");
-        String kubeconfig = KubeconfigSecret.text(host.kubeconfig(), host.address());
+        String kubeconfig = KubeconfigSecret.renderKubeconfig(host.kubeconfig(), host.address());
 
         KubeconfigSecret.write(blue, "blue-kubeconfig", kubeconfig);
 
@@ -329,7 +331,7 @@ class ChartsTest {
                 Files.write(temp.resolve("stored"), Base64.getDecoder().decode(stored))))) {
             assertThat(reader.get("/api/v1/namespaces").isOk()).isTrue();
         }
-        assertThat(KubeconfigSecret.text(host.kubeconfig(), URI.create("https://blue.strict.svc:443")))
+        assertThat(KubeconfigSecret.renderKubeconfig(host.kubeconfig(), URI.create("https://blue.strict.svc:443")))
                 .contains("server: https://blue.strict.svc:443");
     }
 

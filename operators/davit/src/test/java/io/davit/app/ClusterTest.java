@@ -37,21 +37,21 @@ class ClusterTest {
     @TempDir
     Path scratch;
 
-    private final Map<String, UpProcess> running = new HashMap<>();
+    private final Map<String, UpProcess> runningServers = new HashMap<>();
 
     @AfterEach
     void stop() {
-        running.values().forEach(UpProcess::kill);
+        runningServers.values().forEach(UpProcess::kill);
     }
 
     @Test
     void aRestartNeitherPrintsNorReplacesTheJoinCredential() throws Exception {
-        up("a", "--cluster");
+        startServer("a", "--cluster");
         assertThat(server("a").joinArguments()).contains("--token");
         ObjectNode before = joinSecret();
         server("a").stop();
 
-        up("a", "--cluster");
+        startServer("a", "--cluster");
 
         Await.atMost(Duration.ofMinutes(1)).until(() -> server("a").output().contains("To join another"));
         assertThat(server("a").output()).contains("./davit member add").doesNotContain("--token", "KEY=");
@@ -60,13 +60,13 @@ class ClusterTest {
 
     @Test
     void growsRestartsAndReplacesALostMember() throws Exception {
-        up("a", "--cluster");
+        startServer("a", "--cluster");
         List<String> invitation = server("a").joinArguments();
-        up("b", invitation.toArray(String[]::new));
-        up("c", invitation.toArray(String[]::new));
+        startServer("b", invitation.toArray(String[]::new));
+        startServer("c", invitation.toArray(String[]::new));
         assertThat(members("a")).filteredOn(line -> line.contains("running")).hasSize(3);
 
-        write("a", "first");
+        writeConfigMap("a", "first");
         assertThat(hasConfigMap("c", "first")).isTrue();
 
         // all are killed, and come back in another order
@@ -91,9 +91,10 @@ class ClusterTest {
                 .map(line -> line.split(" ", 2)[0])
                 .findFirst()
                 .orElseThrow();
-        List<String> replacing = new ArrayList<>(UpProcess.joinArguments(run("member", "add", "--data", data("b"))));
+        List<String> replacing =
+                new ArrayList<>(UpProcess.joinArguments(run("member", "add", "--data", dataDirectory("b"))));
         replacing.addAll(List.of("--replace", lost));
-        up("d", replacing.toArray(String[]::new));
+        startServer("d", replacing.toArray(String[]::new));
         assertThat(members("d"))
                 .hasSize(4)
                 .filteredOn(line -> line.contains("running"))
@@ -103,14 +104,14 @@ class ClusterTest {
 
     @Test
     void migratesExistingObjectsToEtcd() throws Exception {
-        up("a");
-        write("a", "before");
+        startServer("a");
+        writeConfigMap("a", "before");
         server("a").stop();
 
-        up("a", "--cluster");
+        startServer("a", "--cluster");
         assertThat(hasConfigMap("a", "before")).isTrue();
         server("a").stop();
-        up("a");
+        startServer("a");
         assertThat(hasConfigMap("a", "before")).isTrue();
         assertThat(members("a")).hasSize(2);
     }
@@ -124,20 +125,20 @@ class ClusterTest {
         }
     }
 
-    private void up(String name, String... more) throws IOException {
+    private void startServer(String name, String... more) throws IOException {
         initCluster(name, more);
         server(name).awaitReady();
     }
 
     private void initCluster(String name, String... more) throws IOException {
-        running.put(name, UpProcess.start(scratch.resolve(name), more));
+        runningServers.put(name, UpProcess.start(scratch.resolve(name), more));
     }
 
     private UpProcess server(String name) {
-        return Objects.requireNonNull(running.get(name), name);
+        return Objects.requireNonNull(runningServers.get(name), name);
     }
 
-    private String data(String name) {
+    private String dataDirectory(String name) {
         return scratch.resolve(name).toString();
     }
 
@@ -148,10 +149,10 @@ class ClusterTest {
 
     /** With the line of heads. */
     private List<String> members(String name) {
-        return run("member", "list", "--data", data(name)).lines().toList();
+        return run("member", "list", "--data", dataDirectory(name)).lines().toList();
     }
 
-    private void write(String name, String map) {
+    private void writeConfigMap(String name, String map) {
         ObjectNode object = Json.object().put("apiVersion", "v1").put("kind", "ConfigMap");
         object.putObject("metadata").put("name", map);
         try (RawApiClient api = api(name)) {

@@ -46,7 +46,7 @@ class ConsoleInBrowserTest {
     private static final String MARKUP = "<img src=x onerror=\"document.title='hacked'\"><b>bold</b>";
     private static final String TERMINAL_ROWS = "document.querySelector('.xterm-accessibility-tree').children.length";
 
-    private static UpProcess up;
+    private static UpProcess serverProcess;
     private static Browser browser;
     private static Path kubeconfig;
     private static OperatorClient operator;
@@ -54,12 +54,12 @@ class ConsoleInBrowserTest {
 
     @BeforeAll
     static void start(@TempDir Path data) throws IOException {
-        up = UpProcess.start(
+        serverProcess = UpProcess.start(
                 List.of("-Xmx500m", "-XX:+UseSerialGC"),
                 data,
                 List.of("--in-memory", "--keep-history=1h", "--load-balancer-range=none"));
         browser = new Browser();
-        up.awaitReady();
+        serverProcess.awaitReady();
         kubeconfig = data.resolve("kubeconfig");
         operator = new OperatorClient(ClientConfig.read(kubeconfig));
         cluster = operator.client();
@@ -78,7 +78,7 @@ class ConsoleInBrowserTest {
     static void stop() {
         try (Browser _ = browser;
                 OperatorClient _ = operator) {
-            up.kill();
+            serverProcess.kill();
         }
     }
 
@@ -87,9 +87,9 @@ class ConsoleInBrowserTest {
         browser.resize(1360, 850, 1);
         if (!browser.run(
                         "return location.href.startsWith(arguments[0]) && !!document.querySelector('.frame')",
-                        up.console())
+                        serverProcess.console())
                 .asBoolean()) {
-            browser.open(up.console());
+            browser.open(serverProcess.console());
             browser.awaitText("h1", "");
             if (browser.text("h1").startsWith("Sign in")) {
                 enter(signInCode(kubeconfig));
@@ -177,7 +177,7 @@ class ConsoleInBrowserTest {
     }
 
     @Test
-    void editsWithAConflict() {
+    void handlesAnUpdateConflictInTheYamlEditor() {
         apply(configMap("theme", "{color: blue, size: small}"));
         navigateTo("object/configmaps/shop/theme/yaml");
         browser.awaitText(".margin", "setup");
@@ -669,7 +669,7 @@ class ConsoleInBrowserTest {
                 .isEmpty();
         HttpServer other = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
         other.createContext("/", exchange -> {
-            byte[] page = ("<iframe src='" + up.console() + "'></iframe>").getBytes(UTF_8);
+            byte[] page = ("<iframe src='" + serverProcess.console() + "'></iframe>").getBytes(UTF_8);
             exchange.getResponseHeaders().add("Content-Type", "text/html");
             exchange.sendResponseHeaders(200, page.length);
             exchange.getResponseBody().write(page);
@@ -682,7 +682,7 @@ class ConsoleInBrowserTest {
                     const body = new Blob([JSON.stringify({ apiVersion: 'v1', kind: 'Namespace', metadata: { name: 'forged' } })]);
                     const url = new URL('/api/v1/namespaces', arguments[0]);
                     return fetch(url, { method: 'POST', mode: 'no-cors', credentials: 'include', body }).then(() => 0, () => 0);
-                    """, up.console());
+                    """, serverProcess.console());
             assertThat(cluster.namespaces().withName("forged").get()).isNull();
             assertThat(browser.errors()).anyMatch(error -> error.contains("frame-ancestors"));
         } finally {

@@ -41,7 +41,7 @@ class ConsoleLoginInBrowserTest {
 
     private static AuthorizationServer issuer;
     private static Path caFile;
-    private static UpProcess up;
+    private static UpProcess serverProcess;
     private static Browser browser;
 
     @BeforeAll
@@ -50,7 +50,7 @@ class ConsoleLoginInBrowserTest {
         caFile = Files.writeString(directory.resolve("ca.crt"), Pem.certificates(List.of(issuer.ca())));
         Path secret = Files.writeString(directory.resolve("secret"), AuthorizationServer.SECRET + "\n");
         Path data = directory.resolve("data");
-        up = UpProcess.start(
+        serverProcess = UpProcess.start(
                 data,
                 "--in-memory",
                 "--oidc-issuer-url=" + issuer.url(),
@@ -63,7 +63,7 @@ class ConsoleLoginInBrowserTest {
                 "--console-oidc-client-secret-file=" + secret,
                 "--console-oidc-logout");
         browser = new Browser();
-        issuer.register("davit", AuthorizationServer.SECRET, up.console());
+        issuer.register("davit", AuthorizationServer.SECRET, serverProcess.console());
         letDevelopersReadConfigMaps(data.resolve("kubeconfig"));
     }
 
@@ -71,7 +71,7 @@ class ConsoleLoginInBrowserTest {
     static void stop() throws Exception {
         try (AuthorizationServer _ = issuer;
                 Browser _ = browser) {
-            up.kill();
+            serverProcess.kill();
         }
     }
 
@@ -89,7 +89,7 @@ class ConsoleLoginInBrowserTest {
 
     @Test
     void signsInReturnsToTheViewAndSignsOutAtTheIssuer() {
-        String view = up.console() + "#/list/configmaps?ns=default";
+        String view = serverProcess.console() + "#/list/configmaps?ns=default";
         browser.open(view);
         browser.awaitText("button", BUTTON);
         browser.checkAccessibility("sign-in-oidc");
@@ -181,12 +181,12 @@ class ConsoleLoginInBrowserTest {
     @Test
     void showsWhyALoginFailedAndOffersTheOtherMethods() {
         issuer.customize(claims -> claims.claim("groups", 7));
-        browser.open(up.console());
+        browser.open(serverProcess.console());
 
         signIn();
 
         browser.awaitText(".problem", "Sign-in failed: the ID token was rejected: the claim groups is neither");
-        assertThat(browser.run("return location.href").asString()).isEqualTo(up.console());
+        assertThat(browser.run("return location.href").asString()).isEqualTo(serverProcess.console());
         browser.click("summary", "Use a one-time code");
         browser.awaitText("input[name=code]", "");
         browser.checkAccessibility("sign-in-oidc-failed");
@@ -194,10 +194,11 @@ class ConsoleLoginInBrowserTest {
 
     @Test
     void ignoresAResponseThatTheTabDidNotRequest() {
-        browser.open(up.console());
+        browser.open(serverProcess.console());
         browser.run("sessionStorage.clear()");
 
-        browser.open(up.console() + "callback?error=access_denied&error_description=Call+this+number&state=x");
+        browser.open(
+                serverProcess.console() + "callback?error=access_denied&error_description=Call+this+number&state=x");
 
         browser.awaitText(".problem", "the login was not started in this tab");
         assertThat(browser.text("body")).doesNotContain("Call this number");

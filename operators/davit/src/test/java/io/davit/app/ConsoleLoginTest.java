@@ -139,9 +139,9 @@ class ConsoleLoginTest {
 
         String[] session = session(complete(attempt.pending, attempt.response));
 
-        assertThat(request.first("code_challenge_method")).isEqualTo("S256");
-        assertThat(request.first("scope")).isEqualTo("openid");
-        assertThat(request.first("redirect_uri")).isEqualTo(server.url() + "/console/callback");
+        assertThat(request.firstValue("code_challenge_method")).isEqualTo("S256");
+        assertThat(request.firstValue("scope")).isEqualTo("openid");
+        assertThat(request.firstValue("redirect_uri")).isEqualTo(server.url() + "/console/callback");
         assertThat(send("POST", WHO_AM_I, session).body())
                 .contains("\"username\":\"acme:jane\"", "\"groups\":[\"acme:dev\",\"system:authenticated\"]");
         assertThat(send("GET", "/console/ask/who", session).body()).contains("acme:jane");
@@ -290,7 +290,7 @@ class ConsoleLoginTest {
     void rejectsTheResponseToAnotherLogin() {
         Attempt mine = attempt();
         Attempt other = attempt();
-        String otherCode = "code=" + Query.parse(other.response).first("code");
+        String otherCode = "code=" + Query.parse(other.response).firstValue("code");
 
         assertThat(message(complete(mine.pending, other.response), 401)).contains("its state differs");
         assertThat(message(complete(mine.pending, otherCode + "&state=" + mine.state()), 401))
@@ -453,7 +453,7 @@ class ConsoleLoginTest {
     private record Attempt(URI location, String pending, String response) {
 
         String state() {
-            return Query.parse(response).first("state");
+            return Query.parse(response).firstValue("state");
         }
     }
 
@@ -470,8 +470,8 @@ class ConsoleLoginTest {
         }
 
         @Override
-        public Step complete(String pending, Query response) {
-            return provider.complete(pending, response);
+        public Step completeLogin(String pending, Query response) {
+            return provider.completeLogin(pending, response);
         }
 
         @Override

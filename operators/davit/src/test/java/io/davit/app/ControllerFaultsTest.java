@@ -66,9 +66,9 @@ import org.springframework.test.context.ContextConfiguration;
 class ControllerFaultsTest {
 
     /** Those that look into all namespaces run before others have left objects there. */
-    private static final int EARLY = 1;
+    private static final int EARLY_ORDER = 1;
 
-    private static final int LAST = Integer.MAX_VALUE;
+    private static final int LAST_ORDER = Integer.MAX_VALUE;
 
     private static final String POD_SPEC = "containers: [{name: main, image: 'web:1'}]";
     private static final String TEMPLATE = "template: {metadata: {labels: {app: web}}, spec: {" + POD_SPEC + "}}";
@@ -100,7 +100,7 @@ class ControllerFaultsTest {
         assertThat(Stream.of(ControllerFaultsTest.class.getDeclaredMethods())
                         .flatMap(method -> Stream.ofNullable(method.getAnnotation(Running.class)))
                         .flatMap(running -> Stream.of(running.value())))
-                .hasSameElementsAs(ControllerNames.available().stream()
+                .hasSameElementsAs(ControllerNames.availableControllers().stream()
                         .map(Controller::name)
                         .toList());
     }
@@ -115,7 +115,7 @@ class ControllerFaultsTest {
         cluster.awaitDeleted(doomed);
     }
 
-    @Order(EARLY)
+    @Order(EARLY_ORDER)
     @ExploreFaults
     @Running("garbage-collector-controller")
     void dependentsAreDeletedOrOrphaned(KubernetesClient client) {
@@ -136,7 +136,7 @@ class ControllerFaultsTest {
         advanceUntil(Duration.ZERO, () -> cluster.list(Secret.class).size() == 1);
     }
 
-    @Order(EARLY)
+    @Order(EARLY_ORDER)
     @ExploreFaults
     @Running("resourcequota-controller")
     void quotaUsageIsCalculated() {
@@ -153,7 +153,7 @@ class ControllerFaultsTest {
                 it -> new Quantity("0").equals(it.getStatus().getUsed().get("configmaps")));
     }
 
-    @Order(EARLY)
+    @Order(EARLY_ORDER)
     @ExploreFaults(include = UNREADABLE_NEIGHBOR)
     @Running({
         "persistentvolume-binder-controller",
@@ -379,7 +379,7 @@ class ControllerFaultsTest {
 
     @ExploreFaults
     @Running({"ephemeral-volume-controller", "resourceclaim-controller"})
-    void claimsAreCreatedForAPod() {
+    void ephemeralPvcsAndResourceClaimsAreCreatedForAPod() {
         apply(
                 "resource.k8s.io/v1",
                 "ResourceClaimTemplate",
@@ -560,10 +560,10 @@ class ControllerFaultsTest {
     }
 
     /** It moves the clock by years. */
-    @Order(LAST)
+    @Order(LAST_ORDER)
     @ExploreFaults
     @Running("legacy-serviceaccount-token-cleaner-controller")
-    void anUnusedTokenIsRejected() {
+    void anUnusedLegacyTokenIsInvalidated() {
         cluster.in("kube-system").apply("""
                 apiVersion: v1
                 kind: ConfigMap

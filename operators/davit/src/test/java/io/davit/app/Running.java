@@ -64,7 +64,7 @@ import org.springframework.core.env.Environment;
 
         @Override
         public void register(BeanRegistry beans, Environment environment) {
-            CsrSigningController.withSigner(SIGNER, ControllerNames.available()).stream()
+            CsrSigningController.withSigner(SIGNER, ControllerNames.availableControllers()).stream()
                     .filter(each -> selected.contains(each.name()))
                     .forEach(each ->
                             beans.registerBean(each.name(), Controller.class, bean -> bean.supplier(any -> each)));

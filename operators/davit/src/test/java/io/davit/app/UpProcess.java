@@ -12,9 +12,9 @@ import java.util.concurrent.TimeUnit;
 /** {@code davit up} in a process of its own. */
 final class UpProcess {
 
-    private static final String JOIN = "./davit up ";
-    private static final String CONSOLE = "The console is at ";
-    private static final String KEY = JoinCredentials.KEY_VARIABLE + "=";
+    private static final String JOIN_COMMAND_PREFIX = "./davit up ";
+    private static final String CONSOLE_URL_PREFIX = "The console is at ";
+    private static final String KEY_PREFIX = JoinCredentials.KEY_VARIABLE + "=";
 
     private final Process process;
     private final StringBuilder output = new StringBuilder();
@@ -49,8 +49,8 @@ final class UpProcess {
         }
         ProcessBuilder builder = new ProcessBuilder(command).redirectErrorStream(true);
         for (String word : more) {
-            if (word.startsWith(KEY)) {
-                builder.environment().put(JoinCredentials.KEY_VARIABLE, word.substring(KEY.length()));
+            if (word.startsWith(KEY_PREFIX)) {
+                builder.environment().put(JoinCredentials.KEY_VARIABLE, word.substring(KEY_PREFIX.length()));
             } else {
                 command.add(word);
             }
@@ -70,10 +70,10 @@ final class UpProcess {
                 if (line.startsWith("export KUBECONFIG=")) {
                     ready.complete(null);
                 }
-                if (line.startsWith(CONSOLE)) {
-                    console.complete(line.substring(CONSOLE.length()));
+                if (line.startsWith(CONSOLE_URL_PREFIX)) {
+                    console.complete(line.substring(CONSOLE_URL_PREFIX.length()));
                 }
-                if (line.contains(JOIN)) {
+                if (line.contains(JOIN_COMMAND_PREFIX)) {
                     joinArguments.complete(joinArguments(line));
                 }
             }
@@ -106,10 +106,12 @@ final class UpProcess {
         return joinArguments.orTimeout(20, TimeUnit.SECONDS).join();
     }
 
-    static List<String> joinArguments(String said) {
-        String line =
-                said.lines().filter(each -> each.contains(JOIN)).findFirst().orElseThrow();
-        String words = line.substring(0, line.indexOf(" --data")).replace(JOIN, "");
+    static List<String> joinArguments(String text) {
+        String line = text.lines()
+                .filter(each -> each.contains(JOIN_COMMAND_PREFIX))
+                .findFirst()
+                .orElseThrow();
+        String words = line.substring(0, line.indexOf(" --data")).replace(JOIN_COMMAND_PREFIX, "");
         return List.of(words.strip().split(" "));
     }
 

@@ -27,7 +27,7 @@ record Application(Build build, String name, Path directory) {
 
     static final String HOME = "/usr/lib/davit";
 
-    private static final String DATA = "/var/lib/davit";
+    private static final String DATA_DIRECTORY = "/var/lib/davit";
 
     static Path homeIn(Path root) {
         return root.resolve(HOME.substring(1));
@@ -38,7 +38,7 @@ record Application(Build build, String name, Path directory) {
     }
 
     private boolean isControlPlane() {
-        return name.equals(Build.CONTROL_PLANE);
+        return name.equals(Build.CONTROL_PLANE_IMAGE);
     }
 
     /** Writes everything but the AOT cache. */
@@ -58,11 +58,12 @@ record Application(Build build, String name, Path directory) {
             Files.writeString(
                     Files.createDirectories(directory.resolve("application/usr/bin"))
                             .resolve("davit"),
-                    Files.readString(build.source("sh/davit")).replace("\r\n", "\n"));
+                    Files.readString(build.sourcePath("sh/davit")).replace("\r\n", "\n"));
         } else {
-            String jar = "%s/target/%s-%s-application.jar".formatted(Build.MODULES.get(name), name, build.version());
-            Jvm.current().extract(build.checkout().resolve(jar), home.resolve("davit.jar"));
-            Files.copy(build.source("operator.options"), home.resolve("jvm.options"));
+            String jar =
+                    "%s/target/%s-%s-application.jar".formatted(Build.MODULE_BY_IMAGE.get(name), name, build.version());
+            Jvm.current().extractJar(build.checkout().resolve(jar), home.resolve("davit.jar"));
+            Files.copy(build.sourcePath("operator.options"), home.resolve("jvm.options"));
         }
         Jvm.run(
                 Jvm.current()
@@ -105,16 +106,16 @@ record Application(Build build, String name, Path directory) {
         return home("native-" + architecture).resolve("native");
     }
 
-    void train(Jvm jvm, TrainingCluster cluster) throws IOException {
+    void trainAotCache(Jvm jvm, TrainingCluster cluster) throws IOException {
         Path home = home("application");
         Path cache = home("cache").resolve("davit.aot");
         String options = "@" + home.resolve("jvm.options");
         String jar = home.resolve("davit.jar").toString();
         if (isControlPlane()) {
             String libraries = "-Djava.library.path=" + nativeLibraries(Architecture.ofThisMachine());
-            jvm.train(directory, cache, Map.of(), List.of(options, libraries, "-jar", jar, "train"));
+            jvm.trainAotCache(directory, cache, Map.of(), List.of(options, libraries, "-jar", jar, "train"));
         } else {
-            jvm.train(
+            jvm.trainAotCache(
                     directory,
                     cache,
                     Map.of("KUBECONFIG", cluster.kubeconfig().toString()),
@@ -126,11 +127,11 @@ record Application(Build build, String name, Path directory) {
     void addTo(JibContainerBuilder image, Architecture architecture, boolean withCache) throws IOException {
         Layers layers = build.layers();
         if (isControlPlane()) {
-            image.addFileEntriesLayer(layers.writableDirectory(DATA))
-                    .addFileEntriesLayer(layers.of(directory.resolve("native-" + architecture)))
+            image.addFileEntriesLayer(layers.writableDirectory(DATA_DIRECTORY))
+                    .addFileEntriesLayer(layers.createLayer(directory.resolve("native-" + architecture)))
                     .setEntrypoint("davit")
                     .setProgramArguments("up", "--bind-address", "0.0.0.0")
-                    .setWorkingDirectory(AbsoluteUnixPath.get(DATA))
+                    .setWorkingDirectory(AbsoluteUnixPath.get(DATA_DIRECTORY))
                     .addEnvironmentVariable("DAVIT_JAVA_OPTIONS", "-XX:MaxRAMPercentage=60")
                     .addExposedPort(Port.tcp(6443));
         } else {
@@ -143,11 +144,11 @@ record Application(Build build, String name, Path directory) {
         }
         Predicate<String> thirdParty =
                 path -> path.startsWith(HOME + "/lib/") && !path.startsWith(HOME + "/lib/davit-");
-        image.addFileEntriesLayer(layers.of(directory.resolve("application"), thirdParty))
-                .addFileEntriesLayer(layers.of(directory.resolve("application"), thirdParty.negate()))
+        image.addFileEntriesLayer(layers.createLayer(directory.resolve("application"), thirdParty))
+                .addFileEntriesLayer(layers.createLayer(directory.resolve("application"), thirdParty.negate()))
                 .addEnvironmentVariable("LANG", "C.UTF-8");
         if (withCache) {
-            image.addFileEntriesLayer(layers.of(directory.resolve("cache")));
+            image.addFileEntriesLayer(layers.createLayer(directory.resolve("cache")));
         }
     }
 }

@@ -28,11 +28,11 @@ record Build(
         String registry,
         boolean aot) {
 
-    static final String CONTROL_PLANE = "davit";
-    static final String DATA_MOVER = "davit-backup-data-mover";
+    static final String CONTROL_PLANE_IMAGE = "davit";
+    static final String DATA_MOVER_IMAGE = "davit-backup-data-mover";
 
     /** The module of each Java application, by image name. */
-    static final Map<String, String> MODULES = Map.of(
+    static final Map<String, String> MODULE_BY_IMAGE = Map.of(
             "davit",
             "operators/davit",
             "davit-admission-webhooks",
@@ -73,7 +73,7 @@ record Build(
 
     private void validate() throws ImageBuildException {
         for (String image : images) {
-            if (!MODULES.containsKey(image) && !image.equals(DATA_MOVER)) {
+            if (!MODULE_BY_IMAGE.containsKey(image) && !image.equals(DATA_MOVER_IMAGE)) {
                 throw new ImageBuildException("davit.images: unknown image \"" + image + "\"");
             }
             if (!registry.isEmpty()) {
@@ -93,7 +93,7 @@ record Build(
         return new Layers(time);
     }
 
-    Path source(String name) {
+    Path sourcePath(String name) {
         return checkout.resolve("operators/distribution/src/main").resolve(name);
     }
 
@@ -101,7 +101,7 @@ record Build(
         return checkout.resolve("operators/davit/target/davit/davit.jar");
     }
 
-    Path archive(String image, Architecture architecture) {
+    Path archivePath(String image, Architecture architecture) {
         return target.resolve(
                 usesDebianPackages()
                         ? "dist/%s-%s.tar".formatted(image, version)

@@ -27,13 +27,13 @@ final class DebianBaseImages implements BaseImages {
     DebianBaseImages(Build build, ImageBuilder builder) throws IOException {
         this.build = build;
         SavedImage image = builder.save(
-                libraries()
+                librariesImage()
                         .addFileEntriesLayer(layer("runtime"))
                         .addEnvironmentVariable("PATH", Application.HOME + "/runtime/bin:/usr/bin:/bin")
                         .addEnvironmentVariable("LANG", "C.UTF-8")
                         .setCreationTime(build.time()),
                 build.localName("davit-base"),
-                build.archive("davit-base", Architecture.ofThisMachine()));
+                build.archivePath("davit-base", Architecture.ofThisMachine()));
         this.java = JavaBaseImage.inspect(image, JAVA_VERSION, build.aot(), builder);
     }
 
@@ -49,13 +49,13 @@ final class DebianBaseImages implements BaseImages {
 
     @Override
     public JibContainerBuilder dataMover() throws IOException {
-        return libraries()
+        return librariesImage()
                 .addFileEntriesLayer(layer("shell"))
                 .addFileEntriesLayer(layer("data-mover"))
                 .addEnvironmentVariable("PATH", "/usr/bin:/bin");
     }
 
-    private JibContainerBuilder libraries() throws IOException {
+    private JibContainerBuilder librariesImage() throws IOException {
         return Jib.fromScratch()
                 .setPlatforms(Set.of(Architecture.ofThisMachine().platform()))
                 .addFileEntriesLayer(layer("base"))

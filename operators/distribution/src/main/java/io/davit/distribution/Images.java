@@ -29,7 +29,7 @@ public final class Images {
     private final ImageBuilder builder;
     private final TrainingCluster cluster;
     private final Map<Architecture, BaseImages> bases = new EnumMap<>(Architecture.class);
-    private final Map<String, Map<Architecture, SavedImage>> saved = new ConcurrentSkipListMap<>();
+    private final Map<String, Map<Architecture, SavedImage>> savedImages = new ConcurrentSkipListMap<>();
 
     private Images(Build build, ImageBuilder builder, TrainingCluster cluster) {
         this.build = build;
@@ -71,7 +71,7 @@ public final class Images {
             if (build.usesDebianPackages()) {
                 BaseImages debian = new DebianBaseImages(build, builder);
                 bases.put(architecture, debian);
-                saved.put("davit-base", Map.of(architecture, debian.java().image()));
+                savedImages.put("davit-base", Map.of(architecture, debian.java().image()));
             } else {
                 bases.put(architecture, PulledBaseImages.pull(build, builder, architecture));
             }
@@ -82,10 +82,11 @@ public final class Images {
         try (ExecutorService executor = Executors.newCachedThreadPool()) {
             List<Future<?>> tasks = new ArrayList<>();
             for (String name : build.images()) {
-                tasks.add(executor.submit(() -> saved.put(name, save(name))));
+                tasks.add(executor.submit(() -> savedImages.put(name, save(name))));
             }
-            if (build.usesDebianPackages() && !build.images().contains(Build.CONTROL_PLANE)) {
-                tasks.add(executor.submit(() -> prepare(Build.CONTROL_PLANE))); // for the Debian package
+            if (build.usesDebianPackages() && !build.images().contains(Build.CONTROL_PLANE_IMAGE)) {
+                tasks.add(
+                        executor.submit(() -> prepareApplication(Build.CONTROL_PLANE_IMAGE))); // for the Debian package
             }
             for (Future<?> task : tasks) {
                 task.get();
@@ -102,12 +103,12 @@ public final class Images {
             Architecture architecture = entry.getKey();
             BaseImages base = entry.getValue();
             JibContainerBuilder image;
-            if (name.equals(Build.DATA_MOVER)) {
+            if (name.equals(Build.DATA_MOVER_IMAGE)) {
                 image = base.dataMover().setEntrypoint(List.of()).setProgramArguments("sh");
             } else {
-                image = name.equals(Build.CONTROL_PLANE) ? base.controlPlane() : base.java().image().toBuilder();
+                image = name.equals(Build.CONTROL_PLANE_IMAGE) ? base.controlPlane() : base.java().image().toBuilder();
                 if (application == null) {
-                    application = prepare(name);
+                    application = prepareApplication(name);
                 }
                 application.addTo(image, architecture, base.java().trainingJvm().isPresent());
             }
@@ -115,28 +116,28 @@ public final class Images {
                     .addLabel("org.opencontainers.image.title", name)
                     .addLabel("org.opencontainers.image.version", build.version())
                     .addLabel("org.opencontainers.image.licenses", "Apache-2.0");
-            Path file = build.archive(name, architecture);
+            Path file = build.archivePath(name, architecture);
             images.put(architecture, builder.save(image, build.localName(name), file));
             System.out.println("Saved " + file);
         }
         return images;
     }
 
-    private Application prepare(String name) throws IOException {
+    private Application prepareApplication(String name) throws IOException {
         Path parent = build.usesDebianPackages() ? build.target().resolve("layers") : builder.newDirectory();
         Application application = new Application(build, name, parent.resolve(name));
         application.writeFiles();
         Optional<Jvm> jvm = Optional.ofNullable(bases.get(Architecture.ofThisMachine()))
                 .flatMap(base -> base.java().trainingJvm());
         if (jvm.isPresent()) {
-            application.train(jvm.get(), cluster);
+            application.trainAotCache(jvm.get(), cluster);
         }
         return application;
     }
 
     private List<String> pushAll() throws IOException {
         List<String> references = new ArrayList<>();
-        for (var image : saved.entrySet()) {
+        for (var image : savedImages.entrySet()) {
             references.add(ImageRegistry.push(build.remoteName(image.getKey()), image.getValue()));
             System.out.println("Pushed " + references.getLast());
         }

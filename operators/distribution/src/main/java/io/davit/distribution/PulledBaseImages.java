@@ -24,7 +24,7 @@ record PulledBaseImages(Build build, ImageBuilder builder, Architecture architec
 
     @Override
     public JibContainerBuilder controlPlane() throws IOException {
-        if (java.musl() || java.files().which("sh").isEmpty()) {
+        if (java.usesMusl() || java.files().findExecutable("sh").isEmpty()) {
             throw new ImageBuildException("davit.baseImage: the image davit needs a base with sh and glibc;"
                     + " use another base, or omit davit from davit.images");
         }
@@ -36,7 +36,9 @@ record PulledBaseImages(Build build, ImageBuilder builder, Architecture architec
         SavedImage base = builder.pull(build.dataMoverBaseImage(), architecture);
         ImageFileSystem files = new ImageFileSystem(base);
         for (String program : List.of("sh", "tar", "find", "stat")) {
-            if (files.which(program).filter(path -> !path.endsWith("/busybox")).isEmpty()) {
+            if (files.findExecutable(program)
+                    .filter(path -> !path.endsWith("/busybox"))
+                    .isEmpty()) {
                 throw new ImageBuildException(
                         "davit.dataMoverBaseImage: %s lacks %s; it needs sh, and GNU tar, coreutils and findutils"
                                 .formatted(build.dataMoverBaseImage(), program));
@@ -45,17 +47,17 @@ record PulledBaseImages(Build build, ImageBuilder builder, Architecture architec
         ImageFileSystem restic = new ImageFileSystem(builder.pull(build.resticImage(), architecture));
         Path root = builder.newDirectory().resolve("restic");
         restic.copy(
-                restic.which("restic")
+                restic.findExecutable("restic")
                         .orElseThrow(() -> new ImageBuildException(
                                 "davit.resticImage: " + build.resticImage() + " has no restic on its PATH")),
                 root.resolve("usr/bin/restic"));
         Files.copy(
-                build.source("restic.copyright"),
+                build.sourcePath("restic.copyright"),
                 Files.createDirectories(root.resolve("usr/share/doc/restic")).resolve("copyright"));
         Path home = Files.createDirectories(Application.homeIn(root));
         for (String name : List.of("LICENSE", "NOTICE")) {
             Files.copy(build.checkout().resolve(name), home.resolve(name));
         }
-        return base.toBuilder().addFileEntriesLayer(build.layers().of(root));
+        return base.toBuilder().addFileEntriesLayer(build.layers().createLayer(root));
     }
 }

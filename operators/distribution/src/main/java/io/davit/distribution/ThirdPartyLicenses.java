@@ -29,9 +29,10 @@ import tools.jackson.databind.json.JsonMapper;
 public final class ThirdPartyLicenses {
 
     /** Licenses whose text is Davit's own LICENSE, or that require no attribution. */
-    private static final List<String> WITHOUT_NOTICE = List.of("Apache-2.0", "Apache 2 License", "MIT-0", "CC0-1.0");
+    private static final List<String> LICENSES_WITHOUT_NOTICE =
+            List.of("Apache-2.0", "Apache 2 License", "MIT-0", "CC0-1.0");
 
-    private static final List<String> WITH_NOTICE =
+    private static final List<String> LICENSES_REQUIRING_NOTICE =
             List.of("MIT", "BSD-2-Clause", "BSD-3-Clause", "Bouncy Castle Licence", "Go License", "EPL-2.0");
 
     private static final Pattern LICENSE_FILE =
@@ -42,7 +43,7 @@ public final class ThirdPartyLicenses {
     /** Takes the checkout, the version, the output directory, and comma-separated image names, which become subdirectories. */
     public static void main(String... arguments) throws IOException {
         Path checkout = Path.of(arguments[0]);
-        for (Map.Entry<String, String> module : Build.MODULES.entrySet()) {
+        for (Map.Entry<String, String> module : Build.MODULE_BY_IMAGE.entrySet()) {
             String name = module.getKey();
             if (!List.of(arguments[3].split(",")).contains(name)) {
                 continue;
@@ -56,12 +57,13 @@ public final class ThirdPartyLicenses {
                 Files.copy(checkout.resolve(file), output.resolve(file), REPLACE_EXISTING);
             }
             Files.writeString(
-                    output.resolve("THIRD-PARTY-LICENSES.txt"), gather(built.resolve("bom.json"), built.resolve(jar)));
+                    output.resolve("THIRD-PARTY-LICENSES.txt"),
+                    generateReport(built.resolve("bom.json"), built.resolve(jar)));
         }
     }
 
     /** Returns a list of the libraries in a CycloneDX SBOM that the jar contains, followed by each distinct text once. */
-    static String gather(Path sbom, Path jar) throws IOException {
+    static String generateReport(Path sbom, Path jar) throws IOException {
         StringBuilder report = new StringBuilder("""
                 This package contains the following Java libraries. If a library offers several licenses,
                 Davit uses it under the one shown. The Apache License, Version 2.0, is in the file LICENSE.
@@ -69,7 +71,7 @@ public final class ThirdPartyLicenses {
                 """);
         Map<String, Set<String>> librariesByText = new LinkedHashMap<>();
         try (ZipFile application = new ZipFile(jar.toFile())) {
-            for (Library library : libraries(sbom)) {
+            for (Library library : parseLibraries(sbom)) {
                 List<? extends ZipEntry> jars =
                         application.stream().filter(library::owns).toList();
                 if (jars.isEmpty()) {
@@ -80,7 +82,7 @@ public final class ThirdPartyLicenses {
                 for (ZipEntry entry : jars) {
                     texts.addAll(embeddedTexts(application, entry));
                 }
-                if (texts.isEmpty() && WITH_NOTICE.contains(license)) {
+                if (texts.isEmpty() && LICENSES_REQUIRING_NOTICE.contains(license)) {
                     throw new IllegalStateException(
                             "%s (%s) has no license file: add its notice to licenses/notices.txt"
                                     .formatted(library.coordinates(), license));
@@ -96,7 +98,7 @@ public final class ThirdPartyLicenses {
         return report.toString();
     }
 
-    private static List<Library> libraries(Path sbom) {
+    private static List<Library> parseLibraries(Path sbom) {
         return JsonMapper.shared()
                 .readTree(sbom)
                 .required("components")
@@ -117,7 +119,7 @@ public final class ThirdPartyLicenses {
             for (ZipEntry entry : library.stream().toList()) {
                 if (!entry.getName().endsWith(".class")
                         && LICENSE_FILE.matcher(entry.getName()).matches()) {
-                    texts.add(text(library.getInputStream(entry)));
+                    texts.add(readText(library.getInputStream(entry)));
                 }
             }
         }
@@ -126,23 +128,23 @@ public final class ThirdPartyLicenses {
 
     private static List<String> suppliedTexts(String group) throws IOException {
         List<String> texts = new ArrayList<>();
-        for (String line : resource("notices").lines().toList()) {
+        for (String line : readLicense("notices").lines().toList()) {
             String[] columns = line.split(" \\| ", 3);
             if (columns[0].equals(group)) {
-                texts.add(columns[2] + "\n\n" + resource(columns[1]));
+                texts.add(columns[2] + "\n\n" + readLicense(columns[1]));
             }
         }
         return texts;
     }
 
-    private static String resource(String name) throws IOException {
+    private static String readLicense(String name) throws IOException {
         String path = "licenses/" + name + ".txt";
         try (InputStream in = Objects.requireNonNull(ThirdPartyLicenses.class.getResourceAsStream(path), path)) {
-            return text(in);
+            return readText(in);
         }
     }
 
-    private static String text(InputStream in) throws IOException {
+    private static String readText(InputStream in) throws IOException {
         return new String(in.readAllBytes(), UTF_8).replace("\r\n", "\n").strip();
     }
 
@@ -170,7 +172,7 @@ public final class ThirdPartyLicenses {
 
         /** Maven defines the licenses of a POM as alternatives. */
         String acceptedLicense() {
-            return Stream.concat(WITHOUT_NOTICE.stream(), WITH_NOTICE.stream())
+            return Stream.concat(LICENSES_WITHOUT_NOTICE.stream(), LICENSES_REQUIRING_NOTICE.stream())
                     .filter(licenses::contains)
                     .findFirst()
                     .orElseThrow(() -> new IllegalStateException(

@@ -43,7 +43,7 @@ final class Command implements AutoCloseable {
     }
 
     /** Waits until it has printed this, and returns all that it has. */
-    String await(String text) throws IOException, InterruptedException {
+    String awaitOutput(String text) throws IOException, InterruptedException {
         Await.atMost(TIMEOUT)
                 .pollInterval(Duration.ofMillis(50))
                 .alias(commandLine)

@@ -17,7 +17,7 @@ class DistributionIT {
     private static final Path DIST = Path.of("target/dist").toAbsolutePath();
     private static final String VERSION = System.getProperty("davit.version");
     private static final String JAVA = System.getProperty("java.home") + "/bin/java -XX:TieredStopAtLevel=1";
-    private static final String READY = "export KUBECONFIG=";
+    private static final String READY_MARKER = "export KUBECONFIG=";
 
     /** The JVM refuses to start where its cache does not fit. */
     private static final String WITH_CACHE = "-XX:AOTMode=on";
@@ -25,15 +25,15 @@ class DistributionIT {
     @TempDir
     Path temp;
 
-    private static String file(String name) {
+    private static String quotedDistFile(String name) {
         return "'" + DIST.resolve(name.formatted(VERSION)) + "'";
     }
 
     @Test
     void theJarNeedsOnlyJava() throws Exception {
-        String davit = JAVA + " -jar " + file("davit-%s.jar");
+        String davit = JAVA + " -jar " + quotedDistFile("davit-%s.jar");
         try (Command up = new Command(temp, davit + " up --port 0")) {
-            assertThat(up.await(READY)).doesNotContain("WARNING");
+            assertThat(up.awaitOutput(READY_MARKER)).doesNotContain("WARNING");
             assertThat(Command.run(temp, davit + " history namespace default")).contains("created");
         }
         Command.run(temp, davit + " new web-pages");
@@ -56,7 +56,7 @@ class DistributionIT {
         assertHasLibraries(temp.resolve("web-pages"));
 
         try (Command up = new Command(temp, davit + " up --port 0")) {
-            up.await(READY);
+            up.awaitOutput(READY_MARKER);
             assertThat(Command.run(temp, davit + " history namespace default")).contains("created");
         }
         assertThat(temp.resolve("root/lib/systemd/system/davit.service"))
@@ -94,14 +94,14 @@ class DistributionIT {
         Files.setAttribute(data, "unix:uid", 1000);
         run += " --mount type=bind,src=" + data + ",dst=/data,options=rbind:rw";
         try (Command containerd = new Command(temp, "containerd --config config.toml")) {
-            containerd.await("successfully booted");
-            Command.run(temp, ctr + " images import " + file("davit-%s.tar"));
-            Command.run(temp, ctr + " images import " + file("davit-hpa-%s.tar"));
+            containerd.awaitOutput("successfully booted");
+            Command.run(temp, ctr + " images import " + quotedDistFile("davit-%s.tar"));
+            Command.run(temp, ctr + " images import " + quotedDistFile("davit-hpa-%s.tar"));
             try (Command server = new Command(
                     temp,
                     run + " --env DAVIT_JAVA_OPTIONS=" + WITH_CACHE + " docker.io/library/davit:" + VERSION
                             + " server davit up --port 0 --data /data")) {
-                server.await(READY);
+                server.awaitOutput(READY_MARKER);
                 assertThat(Files.getAttribute(data.resolve("kubeconfig"), "unix:uid"))
                         .isEqualTo(1000);
                 try (Command operator = new Command(
@@ -109,7 +109,7 @@ class DistributionIT {
                         run + " --env KUBECONFIG=/data/kubeconfig --env SERVER_PORT=0 --env SERVER_ADDRESS=127.0.0.1"
                                 + " --env JAVA_TOOL_OPTIONS=" + WITH_CACHE + " docker.io/library/davit-hpa:" + VERSION
                                 + " operator")) {
-                    operator.await("Started HpaApplication");
+                    operator.awaitOutput("Started HpaApplication");
                 }
             }
         }

@@ -24,20 +24,20 @@ class MultiPlatformImagesIT {
     private static final String VERSION = System.getProperty("davit.version");
     private static final boolean AOT = !"false".equals(System.getProperty("davit.aot"));
     private static final String JAVA_HOME = System.getProperty("java.home");
-    private static final String JAVA =
+    private static final String JAVA_COMMAND =
             "'%s/bin/java' -cp '%s'".formatted(JAVA_HOME, System.getProperty("java.class.path"));
-    private static final String BASE = "'tar://" + MODULE + "/target/debian-{arch}.tar'";
+    private static final String BASE_IMAGE = "'tar://" + MODULE + "/target/debian-{arch}.tar'";
     private static final String SKOPEO_OPTIONS = " --authfile config.json --tls-verify=false ";
 
     @TempDir
     static Path temp;
 
-    private static String address;
+    private static String registryAddress;
     private static Command registry;
 
     @BeforeAll
     static void startRegistry() throws Exception {
-        address = "127.0.0.1:" + FreePort.next();
+        registryAddress = "127.0.0.1:" + FreePort.next();
         run("openssl req -x509 -newkey rsa:2048 -nodes -subj /CN=registry -keyout tls.key -out tls.crt");
         Files.writeString(
                 temp.resolve("htpasswd"), "author:$2b$04$ik2k6.0mdR7JDvx9fEzIce11Xf.Jw9zy1fPaCT1L6U9O26TlBjZLy");
@@ -46,16 +46,16 @@ class MultiPlatformImagesIT {
                 storage: {filesystem: {rootdirectory: %s/registry}}
                 auth: {htpasswd: {realm: test, path: htpasswd}}
                 http: {addr: "%s", tls: {certificate: tls.crt, key: tls.key}}
-                """.formatted(temp, address));
+                """.formatted(temp, registryAddress));
         registry = new Command(temp, "docker-registry serve registry.yaml");
-        registry.await("listening on");
-        run("skopeo login --username author --password secret" + SKOPEO_OPTIONS + address);
+        registry.awaitOutput("listening on");
+        run("skopeo login --username author --password secret" + SKOPEO_OPTIONS + registryAddress);
         for (Architecture architecture : Architecture.values()) {
             run("env JAVA_HOME='%s' '%s/src/test/sh/debian-image' %s '%2$s/target/debian-%3$s.tar'"
                     .formatted(JAVA_HOME, MODULE, architecture));
         }
         run("cp -r '" + MODULE + "/target/licenses' .");
-        pushBundled(Build.DATA_MOVER);
+        pushBundled(Build.DATA_MOVER_IMAGE);
     }
 
     @AfterAll
@@ -66,9 +66,9 @@ class MultiPlatformImagesIT {
     @ParameterizedTest
     @EnumSource
     void theDataMoverBacksUpFiles(Architecture architecture) throws Exception {
-        Path root = pull(Build.DATA_MOVER, architecture);
+        Path root = pull(Build.DATA_MOVER_IMAGE, architecture);
 
-        assertThat(run(container(root) + " -ec 'export RESTIC_PASSWORD=secret RESTIC_REPOSITORY=/tmp/repository;"
+        assertThat(run(runImageCommand(root) + " -ec 'export RESTIC_PASSWORD=secret RESTIC_REPOSITORY=/tmp/repository;"
                         + " tar --version; restic version; restic init; restic --no-cache backup /usr/lib/davit'"))
                 .contains("GNU tar", "linux/" + architecture, "processed 2 files");
     }
@@ -86,9 +86,9 @@ class MultiPlatformImagesIT {
             run("sed -i 's/\"0.0.0.0\"/\"127.0.0.1\"/' " + davit.resolveSibling("config.json"));
             try (Command server = new Command(
                     temp,
-                    jvmOptions(architecture) + container(davit)
+                    jvmOptions(architecture) + runImageCommand(davit)
                             + " --port 0 --nodes 0 --backup-dir none --controllers namespace-controller")) {
-                server.await("export KUBECONFIG=");
+                server.awaitOutput("export KUBECONFIG=");
                 String kubeconfig = "env KUBECONFIG=" + davit.resolve("var/lib/davit/.davit/kubeconfig");
                 // Under QEMU, the first TLS handshakes can exceed kubectl's timeout.
                 Await.atMost(Duration.ofMinutes(5))
@@ -107,45 +107,49 @@ class MultiPlatformImagesIT {
                 "# CRLF\r\n-XX:+UseCompactObjectHeaders\r\n");
         Files.writeString(project.resolve("LICENSE"), "The author's license");
 
-        String output =
-                run("env DOCKER_CONFIG=. XDG_CACHE_HOME=cache " + JAVA + " io.davit.image.OperatorImage push=true"
+        String output = run(
+                "env DOCKER_CONFIG=. XDG_CACHE_HOME=cache " + JAVA_COMMAND + " io.davit.image.OperatorImage push=true"
                         + " 'project=my project' 'output=my project/target' image=%s/operator version=%s"
-                                .formatted(address, VERSION)
+                                .formatted(registryAddress, VERSION)
                         + " 'jar=%s/../hpa/target/davit-hpa-%s-application.jar'".formatted(MODULE, VERSION)
-                        + " baseImage=" + reference(Build.DATA_MOVER));
+                        + " baseImage=" + imageReference(Build.DATA_MOVER_IMAGE));
 
-        assertThat(output).containsOnlyOnce("No AOT cache").contains("Pushed " + reference("operator") + "@sha256:");
-        assertThat(run("skopeo inspect --raw" + SKOPEO_OPTIONS + "docker://" + reference("operator")))
+        assertThat(output)
+                .containsOnlyOnce("No AOT cache")
+                .contains("Pushed " + imageReference("operator") + "@sha256:");
+        assertThat(run("skopeo inspect --raw" + SKOPEO_OPTIONS + "docker://" + imageReference("operator")))
                 .contains("amd64", "arm64");
         Path root = pull("operator", Architecture.ofThisMachine());
         assertThat(root.resolve("operator/LICENSE")).hasContent("The author's license");
         assertThat(run(
                         "env JAVA_TOOL_OPTIONS='-XX:AOTMode=on -Xlog:aot+codecache+init=debug -Dspring.context.exit=onRefresh' "
-                                + container(root)))
+                                + runImageCommand(root)))
                 .contains("AOT Code Cache is empty", "Starting HpaApplication");
     }
 
     @Test
     void explainsARejectedPassword() throws Exception {
-        try (Command build = new Command(temp, buildCommand(Build.DATA_MOVER, "incorrect"))) {
-            assertThat(build.await("run docker login")).doesNotContain("incorrect");
+        try (Command build = new Command(temp, buildCommand(Build.DATA_MOVER_IMAGE, "incorrect"))) {
+            assertThat(build.awaitOutput("run docker login")).doesNotContain("incorrect");
         }
         assertThat(temp.resolve("image-digests.txt")).doesNotExist();
     }
 
     private static void pushBundled(String image) throws Exception {
         run(buildCommand(image, "secret"));
-        String digest = run("skopeo inspect --format '{{.Digest}}'" + SKOPEO_OPTIONS + "docker://" + reference(image));
-        assertThat(temp.resolve("image-digests.txt")).hasContent(reference(image) + "@" + digest);
+        String digest =
+                run("skopeo inspect --format '{{.Digest}}'" + SKOPEO_OPTIONS + "docker://" + imageReference(image));
+        assertThat(temp.resolve("image-digests.txt")).hasContent(imageReference(image) + "@" + digest);
     }
 
     /** Returns the build command, with no programs on its PATH. */
     private static String buildCommand(String images, String password) {
-        return "env PATH=/nonexistent DAVIT_REGISTRY_USERNAME=author DAVIT_REGISTRY_PASSWORD=" + password + " " + JAVA
+        return "env PATH=/nonexistent DAVIT_REGISTRY_USERNAME=author DAVIT_REGISTRY_PASSWORD=" + password + " "
+                + JAVA_COMMAND
                 + " -Ddavit.checkout='%s/../..' -Ddavit.target=%s -Ddavit.version=%s".formatted(MODULE, temp, VERSION)
                 + " -Ddavit.timestamp=2026-01-01T00:00:00Z -Ddavit.images=%s -Ddavit.registry=%s"
-                        .formatted(images, address)
-                + " -Ddavit.baseImage=%s -Ddavit.dataMoverBaseImage=%<s -Ddavit.resticImage=%<s ".formatted(BASE)
+                        .formatted(images, registryAddress)
+                + " -Ddavit.baseImage=%s -Ddavit.dataMoverBaseImage=%<s -Ddavit.resticImage=%<s ".formatted(BASE_IMAGE)
                 + "-Ddavit.aot=" + AOT + " " + Images.class.getName();
     }
 
@@ -153,7 +157,7 @@ class MultiPlatformImagesIT {
     private static Path pull(String image, Architecture architecture) throws Exception {
         String name = image + "-" + architecture;
         run("skopeo --override-arch %s copy --authfile config.json --src-tls-verify=false docker://%s oci:pulled:%s"
-                .formatted(architecture, reference(image), name));
+                .formatted(architecture, imageReference(image), name));
         run("umoci unpack --image pulled:" + name + " " + name);
         return temp.resolve(name).resolve("rootfs");
     }
@@ -168,12 +172,12 @@ class MultiPlatformImagesIT {
                 .formatted(hasCache(architecture) ? "-XX:AOTMode=on" : "");
     }
 
-    private static String container(Path root) {
+    private static String runImageCommand(Path root) {
         return "'" + MODULE + "/src/test/sh/run-image' " + root.getParent();
     }
 
-    private static String reference(String image) {
-        return address + "/" + image + ":" + VERSION;
+    private static String imageReference(String image) {
+        return registryAddress + "/" + image + ":" + VERSION;
     }
 
     private static String run(String line) throws Exception {

@@ -24,36 +24,37 @@ class ThirdPartyLicensesTest {
     @ParameterizedTest
     @ValueSource(strings = {"LICENSE", "META-INF/NOTICE.md", "META-INF/license/LICENSE.quiche.txt", "about.html"})
     void copiesTheTextsOfALibrary(String file) throws IOException {
-        assertThat(gather("com.example", file, "MIT")).contains("com.example:library:1.0 (MIT)", "text of " + file);
+        assertThat(generateReport("com.example", file, "MIT"))
+                .contains("com.example:library:1.0 (MIT)", "text of " + file);
     }
 
     @Test
     void suppliesANoticeThatTheJarOmits() throws IOException {
-        assertThat(gather("org.antlr", "Parser.class", "BSD-3-Clause"))
+        assertThat(generateReport("org.antlr", "Parser.class", "BSD-3-Clause"))
                 .containsSubsequence("The ANTLR Project", "Redistributions in binary form");
     }
 
     @Test
     void choosesAmongAlternativeLicenses() throws IOException {
-        assertThat(gather("com.example", "Store.class", "GPL-2.0", "Apache-2.0"))
+        assertThat(generateReport("com.example", "Store.class", "GPL-2.0", "Apache-2.0"))
                 .contains("library:1.0 (Apache-2.0)");
     }
 
     @Test
     void rejectsALibraryWithoutItsRequiredNotice() {
         assertThatIllegalStateException()
-                .isThrownBy(() -> gather("com.example", "LICENSE.class", "MIT"))
+                .isThrownBy(() -> generateReport("com.example", "LICENSE.class", "MIT"))
                 .withMessageContaining("com.example:library:1.0 (MIT) has no license file");
     }
 
     @Test
     void rejectsALibraryWithoutAnAcceptedLicense() {
         assertThatIllegalStateException()
-                .isThrownBy(() -> gather("com.example", "LICENSE", "AGPL-3.0"))
+                .isThrownBy(() -> generateReport("com.example", "LICENSE", "AGPL-3.0"))
                 .withMessageContaining("no accepted license among [AGPL-3.0]");
     }
 
-    private String gather(String group, String file, String... licenses) throws IOException {
+    private String generateReport(String group, String file, String... licenses) throws IOException {
         String sbom = """
                 {"components": [{"group": "%s", "name": "library", "version": "1.0", "licenses": %s}]}""".formatted(
                         group,
@@ -61,7 +62,7 @@ class ThirdPartyLicensesTest {
                                 .map(id -> "{\"license\": {\"id\": \"" + id + "\"}}")
                                 .toList());
         byte[] jar = zip("BOOT-INF/lib/library-1.0.jar", zip(file, ("text of " + file).getBytes(UTF_8)));
-        return ThirdPartyLicenses.gather(
+        return ThirdPartyLicenses.generateReport(
                 Files.writeString(temp.resolve("bom.json"), sbom), Files.write(temp.resolve("application.jar"), jar));
     }
 

@@ -16,18 +16,18 @@ public final class Checkout {
     public static final String VERSION = System.getProperty("davit.version");
 
     /** The {@code davit} command, without the launcher's own build. */
-    public static final String DAVIT = "\"$JAVA_HOME/bin/java\" -XX:TieredStopAtLevel=1 -jar "
+    public static final String DAVIT_COMMAND = "\"$JAVA_HOME/bin/java\" -XX:TieredStopAtLevel=1 -jar "
             + quote(ROOT.resolve("operators/davit/target/davit/davit.jar"));
 
     private Checkout() {}
 
     /** A packaged image or chart, such as {@code davit-backup} with the extension {@code tar}; quoted for the shell. */
-    public static String artifact(String name, String extension) {
+    public static String artifactPath(String name, String extension) {
         return quote(ROOT.resolve("operators/distribution/target/dist/%s-%s.%s".formatted(name, VERSION, extension)));
     }
 
     /** A script that starts real Kubernetes; quoted for the shell. */
-    public static String script(String name) {
+    public static String scriptPath(String name) {
         return quote(ROOT.resolve("operators/e2e/src/test/sh").resolve(name));
     }
 
@@ -41,7 +41,7 @@ public final class Checkout {
         Path packages = temp.resolve("packages");
         new BuiltPackages(ROOT, VERSION).installIn(packages);
         Path checkout = Files.createDirectory(temp.resolve("checkout"));
-        Path davit = Files.writeString(checkout.resolve("davit"), "#!/bin/sh\nexec " + DAVIT + " \"$@\"\n");
+        Path davit = Files.writeString(checkout.resolve("davit"), "#!/bin/sh\nexec " + DAVIT_COMMAND + " \"$@\"\n");
         Files.setPosixFilePermissions(davit, PosixFilePermissions.fromString("rwx------"));
         Map<String, String> variables = environment();
         variables.put(

@@ -9,7 +9,7 @@ import java.util.stream.Stream;
 /** The code blocks of a page of the guide. */
 public record Guide(String page, String text) {
 
-    private static final Pattern BLOCK = Pattern.compile("(?ms)^```(\\w*)\n(.*?)^```");
+    private static final Pattern CODE_BLOCK = Pattern.compile("(?ms)^```(\\w*)\n(.*?)^```");
 
     /** A fenced code block. */
     public record Block(String language, String text) {}
@@ -30,12 +30,12 @@ public record Guide(String page, String text) {
     }
 
     /** The first command that contains the text. */
-    public String command(String part) {
+    public String commandContaining(String part) {
         return firstContaining(commands().stream(), part);
     }
 
     /** The first YAML block that contains the text. */
-    public String yaml(String part) {
+    public String yamlContaining(String part) {
         return firstContaining(blocks("yaml"), part);
     }
 
@@ -46,7 +46,8 @@ public record Guide(String page, String text) {
 
     /** Returns all code blocks, in order. */
     public List<Block> blocks() {
-        return BLOCK.matcher(text)
+        return CODE_BLOCK
+                .matcher(text)
                 .results()
                 .map(block -> new Block(block.group(1), block.group(2)))
                 .toList();

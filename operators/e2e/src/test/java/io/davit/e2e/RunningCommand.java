@@ -41,16 +41,16 @@ public record RunningCommand(String command, Process process, Path output) imple
     }
 
     private Optional<String> findLine(String prefix) throws IOException {
-        return lines().stream().filter(each -> each.startsWith(prefix)).findFirst();
+        return outputLines().stream().filter(each -> each.startsWith(prefix)).findFirst();
     }
 
     private AssertionError failure(String how) throws IOException {
-        List<String> lines = lines();
+        List<String> lines = outputLines();
         List<String> last = lines.subList(Math.max(0, lines.size() - LAST_LINES), lines.size());
         return new AssertionError("'" + command + "' " + how + ":\n" + String.join("\n", last));
     }
 
-    private List<String> lines() throws IOException {
+    private List<String> outputLines() throws IOException {
         return Files.readString(output).lines().toList();
     }
 

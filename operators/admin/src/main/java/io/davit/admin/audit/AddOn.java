@@ -32,7 +32,7 @@ enum AddOn {
      */
     Optional<ClusterObject> findIn(Cluster cluster) {
         Set<String> known = Set.of(imageNames.split(" "));
-        return Workload.all(cluster)
+        return Workload.listAll(cluster)
                 .filter(each -> each.replicas() > 0)
                 .filter(each -> known.contains(each.object().name())
                         || each.containers()

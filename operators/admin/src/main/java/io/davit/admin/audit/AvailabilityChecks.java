@@ -44,7 +44,7 @@ final class AvailabilityChecks {
     }
 
     private static Outcome checkEtcdMembers(Cluster cluster) {
-        long members = ControlPlane.pods(cluster, "etcd").size();
+        long members = ControlPlane.componentPods(cluster, "etcd").size();
         if (members == 0) {
             members = cluster.listAll(AuditedResource.NODES)
                     .filter(node -> node.labels().containsKey("node-role.kubernetes.io/etcd"))
@@ -79,7 +79,7 @@ final class AvailabilityChecks {
         return Outcome.of(
                 workers.stream()
                         .filter(node -> !node.labels().containsKey(ZONE))
-                        .map(node -> node.finding("has no zone", node.kubectl("label") + " " + ZONE + "=ZONE")),
+                        .map(node -> node.finding("has no zone", node.kubectlCommand("label") + " " + ZONE + "=ZONE")),
                 Outcome.failed(
                         zones.isEmpty()
                                 ? "there are no worker nodes"
@@ -89,16 +89,16 @@ final class AvailabilityChecks {
 
     private static Outcome checkReplicas(Cluster cluster) {
         return Outcome.of(
-                Workload.replicated(cluster)
+                Workload.listReplicated(cluster)
                         .filter(each -> each.replicas() == 1)
                         .map(each -> each.object()
-                                .finding("has 1 replica", each.object().kubectl("scale") + " --replicas=2")),
+                                .finding("has 1 replica", each.object().kubectlCommand("scale") + " --replicas=2")),
                 "no Deployment or StatefulSet has a single replica");
     }
 
     private static Outcome checkAntiAffinity(Cluster cluster) {
         return Outcome.of(
-                Workload.replicated(cluster)
+                Workload.listReplicated(cluster)
                         .filter(each -> each.replicas() > 1
                                 && each.podSpec()
                                         .at("/affinity/podAntiAffinity")
@@ -109,7 +109,7 @@ final class AvailabilityChecks {
                         .map(each -> each.object()
                                 .finding(
                                         "has neither podAntiAffinity nor topologySpreadConstraints, so all replicas may share a node",
-                                        each.object().kubectl("patch") + " -p "
+                                        each.object().kubectlCommand("patch") + " -p "
                                                 + ClusterObject.quote(spreadCommand(each)))),
                 "every replicated workload has anti-affinity or a topology spread constraint");
     }

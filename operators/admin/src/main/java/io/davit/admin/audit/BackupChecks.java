@@ -38,7 +38,7 @@ final class BackupChecks {
             return new Outcome.Passed("found " + schedule.get().title());
         }
         return cluster.serves(AuditedResource.ETCD_SCHEDULES)
-                        || !ControlPlane.pods(cluster, "etcd").isEmpty()
+                        || !ControlPlane.componentPods(cluster, "etcd").isEmpty()
                 ? Outcome.failed(
                         "no EtcdSnapshotSchedule or CronJob takes snapshots of etcd",
                         "kubectl explain etcdsnapshotschedules.spec")
@@ -54,7 +54,7 @@ final class BackupChecks {
 
     private static Outcome checkDataBackups(Cluster cluster) {
         return Outcome.of(
-                Workload.replicated(cluster)
+                Workload.listReplicated(cluster)
                         .filter(each ->
                                 !each.object().at("/spec/volumeClaimTemplates").isEmpty())
                         .filter(each -> !hasDataBackup(cluster, each))
@@ -70,10 +70,10 @@ final class BackupChecks {
         Map<String, String> labels = ClusterObject.toStringMap(set.template().at("/metadata/labels"));
         Predicate<JsonNode> claimed =
                 volume -> isPvcOf(set, volume.path("claimName").asString(""));
-        return sources(cluster, "command", namespace)
+        return scheduledSources(cluster, "command", namespace)
                         .anyMatch(command -> !command.has("podSelector")
                                 || LabelSelector.of(command.path("podSelector")).matches(labels))
-                || sources(cluster, "volume", namespace).anyMatch(claimed)
+                || scheduledSources(cluster, "volume", namespace).anyMatch(claimed)
                 || cluster.listAll(AuditedResource.CLAIMS)
                         .anyMatch(claim -> claim.namespace().equals(namespace)
                                 && isPvcOf(set, claim.name())
@@ -128,7 +128,7 @@ final class BackupChecks {
                 cluster.listAudited(AuditedResource.CLAIMS)
                         .filter(claim ->
                                 !veleroBacksUpVolumes(cluster, claim.namespace()) && !isDiscovered(cluster, claim))
-                        .filter(claim -> sources(cluster, "volume", claim.namespace())
+                        .filter(claim -> scheduledSources(cluster, "volume", claim.namespace())
                                 .noneMatch(volume ->
                                         volume.path("claimName").asString("").equals(claim.name())))
                         .map(claim ->
@@ -140,20 +140,22 @@ final class BackupChecks {
         Optional<ClusterObject> proof = Stream.of(
                         cluster.listAll(AuditedResource.RESTORES)
                                 .filter(restore -> !restore.at("/spec/dryRun").asBoolean(false)
-                                        && restore.condition("Ready", "True").isPresent()),
+                                        && restore.findCondition("Ready", "True")
+                                                .isPresent()),
                         cluster.listAll(AuditedResource.VELERO_RESTORES)
-                                .filter(restore -> restore.text("/status/phase").equals("Completed")))
+                                .filter(restore ->
+                                        restore.textAt("/status/phase").equals("Completed")))
                 .flatMap(Function.identity())
                 .findFirst();
         return Outcome.of(
                 Stream.of(AuditedResource.BACKUPS, AuditedResource.ETCD_SCHEDULES)
                         .flatMap(resource -> activeSchedules(cluster, resource))
-                        .filter(each -> each.text("/status/lastVerifiedTime").isEmpty())
+                        .filter(each -> each.textAt("/status/lastVerifiedTime").isEmpty())
                         .map(each -> each.finding(
                                 "none of its backups has been verified",
                                 each.resource() == AuditedResource.BACKUPS
                                         ? "davit backup now " + each.name() + each.namespaceFlag()
-                                        : each.kubectl("describe"))),
+                                        : each.kubectlCommand("describe"))),
                 proof.<Outcome>map(restore -> new Outcome.Passed(restore.title() + " succeeded"))
                         .orElse(new Outcome.Manual(
                                 "No restore is recorded in the cluster. When was a backup last restored and the result tested?",
@@ -178,13 +180,13 @@ final class BackupChecks {
 
     private static Stream<ClusterObject> activeSchedules(Cluster cluster, AuditedResource resource) {
         return cluster.listAll(resource)
-                .filter(each -> !each.text("/spec/schedule").isEmpty())
+                .filter(each -> !each.textAt("/spec/schedule").isEmpty())
                 .filter(each -> !each.at("/spec/suspend").asBoolean(false)
                         && !each.at("/spec/paused").asBoolean(false));
     }
 
     /** Returns the sources of the given type in the scheduled Backups that cover a namespace. */
-    private static Stream<JsonNode> sources(Cluster cluster, String type, String namespace) {
+    private static Stream<JsonNode> scheduledSources(Cluster cluster, String type, String namespace) {
         return activeSchedules(cluster, AuditedResource.BACKUPS)
                 .flatMap(backup -> backup.elementsAt("/spec/sources")
                         .filter(source -> source.has(type))

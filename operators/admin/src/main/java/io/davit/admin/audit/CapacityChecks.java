@@ -37,13 +37,13 @@ final class CapacityChecks {
         Map<String, List<ClusterObject>> ranges =
                 cluster.listAll(AuditedResource.LIMIT_RANGES).collect(Collectors.groupingBy(ClusterObject::namespace));
         return Outcome.of(
-                Workload.audited(cluster)
+                Workload.listAudited(cluster)
                         .flatMap(each -> each.containerFindings(
                                 container -> missingResources(
                                         each,
                                         container,
                                         ranges.getOrDefault(each.object().namespace(), List.of())),
-                                name -> each.object().kubectl("set resources") + " -c " + name
+                                name -> each.object().kubectlCommand("set resources") + " -c " + name
                                         + " --requests=cpu=CPU,memory=MEMORY --limits=memory=MEMORY")),
                 "every container has CPU and memory requests and a memory limit");
     }
@@ -76,7 +76,7 @@ final class CapacityChecks {
     }
 
     private static Outcome checkQuotas(Cluster cluster) {
-        Set<String> unlimited = Workload.audited(cluster)
+        Set<String> unlimited = Workload.listAudited(cluster)
                 .map(each -> each.object().namespace())
                 .collect(Collectors.toCollection(HashSet::new));
         cluster.listAll(AuditedResource.QUOTAS).forEach(quota -> unlimited.remove(quota.namespace()));
@@ -93,30 +93,30 @@ final class CapacityChecks {
     private static Outcome checkAutoscalers(Cluster cluster) {
         List<ClusterObject> autoscalers =
                 cluster.listAudited(AuditedResource.AUTOSCALERS).toList();
-        Optional<Workload> any = Workload.replicated(cluster).findFirst();
+        Optional<Workload> any = Workload.listReplicated(cluster).findFirst();
         if (autoscalers.isEmpty()) {
             return any.isEmpty()
                     ? new Outcome.Passed("there is nothing to scale")
                     : Outcome.failed(
                             "no workload has a HorizontalPodAutoscaler",
-                            any.get().object().kubectl("autoscale") + " --min=2 --max=MAX");
+                            any.get().object().kubectlCommand("autoscale") + " --min=2 --max=MAX");
         }
         return Outcome.of(
                 autoscalers.stream()
                         .flatMap(each -> Stream.of("AbleToScale", "ScalingActive")
-                                .flatMap(type -> each.condition(type, "False").stream())
+                                .flatMap(type -> each.findCondition(type, "False").stream())
                                 .filter(condition ->
                                         !condition.path("reason").asString("").equals("ScalingDisabled"))
                                 .limit(1)
                                 .map(condition -> each.finding(
                                         "cannot scale: "
                                                 + condition.path("message").asString(""),
-                                        each.kubectl("describe")))),
+                                        each.kubectlCommand("describe")))),
                 "found " + autoscalers.getFirst().title());
     }
 
     private static Outcome checkPriorityClasses(Cluster cluster) {
-        List<Workload> workloads = Workload.audited(cluster).toList();
+        List<Workload> workloads = Workload.listAudited(cluster).toList();
         if (workloads.isEmpty()) {
             return new Outcome.Passed("there are no workloads to prioritize");
         }

@@ -50,7 +50,7 @@ final class Cluster {
     private final Map<AuditedResource, Optional<List<ClusterObject>>> listCache = new EnumMap<>(AuditedResource.class);
     private final Map<AuditedResource, UnreadableException> listFailures = new EnumMap<>(AuditedResource.class);
     private final String version;
-    private final boolean davit;
+    private final boolean isDavit;
 
     /**
      * @param server performs a GET request for a path
@@ -63,7 +63,7 @@ final class Cluster {
         this.now = now;
         RawApiClient.ApiResponse response = get("/version");
         this.version = response.body().path("gitVersion").asString("");
-        this.davit = response.body().path("compiler").asString("").startsWith("java");
+        this.isDavit = response.body().path("compiler").asString("").startsWith("java");
         if (!response.isOk() || ComponentVersion.of(version).isEmpty()) {
             throw new ClientException("cannot read the cluster's version: " + response.message());
         }
@@ -80,7 +80,7 @@ final class Cluster {
 
     /** Returns whether the cluster is managed with Davit's commands rather than kubeadm. */
     boolean isDavit() {
-        return davit;
+        return isDavit;
     }
 
     Instant now() {

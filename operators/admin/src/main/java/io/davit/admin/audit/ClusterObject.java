@@ -14,12 +14,12 @@ record ClusterObject(AuditedResource resource, JsonNode json) {
     private static final Pattern SHELL_WORD = Pattern.compile("[\\w.:@/=+-]+");
 
     String name() {
-        return text("/metadata/name");
+        return textAt("/metadata/name");
     }
 
     /** Returns the namespace, or an empty string for a cluster-scoped object. */
     String namespace() {
-        return text("/metadata/namespace");
+        return textAt("/metadata/namespace");
     }
 
     JsonNode at(String pointer) {
@@ -27,7 +27,7 @@ record ClusterObject(AuditedResource resource, JsonNode json) {
     }
 
     /** Returns the string at a JSON pointer, or an empty string if it is missing. */
-    String text(String pointer) {
+    String textAt(String pointer) {
         return json.at(pointer).asString("");
     }
 
@@ -39,7 +39,7 @@ record ClusterObject(AuditedResource resource, JsonNode json) {
         return toStringMap(at("/metadata/labels"));
     }
 
-    Optional<JsonNode> condition(String type, String status) {
+    Optional<JsonNode> findCondition(String type, String status) {
         return elementsAt("/status/conditions")
                 .filter(it -> it.path("type").asString("").equals(type)
                         && it.path("status").asString("").equals(status))
@@ -52,7 +52,7 @@ record ClusterObject(AuditedResource resource, JsonNode json) {
     }
 
     /** Returns a kubectl command for this object. The name is quoted, because role names may contain any character. */
-    String kubectl(String verb) {
+    String kubectlCommand(String verb) {
         return "kubectl " + verb + " " + resource.qualifiedName() + "/" + quote(name()) + namespaceFlag();
     }
 

@@ -19,7 +19,7 @@ final class ControlPlane {
     }
 
     /** The pods of a component, such as {@code kube-apiserver} or {@code etcd}. */
-    static List<ClusterObject> pods(Cluster cluster, String component) {
+    static List<ClusterObject> componentPods(Cluster cluster, String component) {
         return cluster.listAll(AuditedResource.PODS)
                 .filter(pod -> pod.namespace().equals("kube-system"))
                 .filter(pod -> component.equals(pod.labels().get("component"))
@@ -30,7 +30,7 @@ final class ControlPlane {
     /**
      * Returns the value of a flag of the pod's first container, given as {@code --flag=value} or {@code --flag value}.
      */
-    static Optional<String> flag(ClusterObject pod, String flag) {
+    static Optional<String> flagValue(ClusterObject pod, String flag) {
         List<String> words = Stream.concat(
                         pod.elementsAt("/spec/containers/0/command"), pod.elementsAt("/spec/containers/0/args"))
                 .map(word -> word.asString(""))
@@ -49,8 +49,8 @@ final class ControlPlane {
     static long countApiServers(Cluster cluster) {
         return cluster.listAll(AuditedResource.LEASES)
                 .filter(lease -> lease.labels().containsKey("apiserver.kubernetes.io/identity"))
-                .filter(lease -> !lease.text("/spec/renewTime").isEmpty())
-                .filter(lease -> Instant.parse(lease.text("/spec/renewTime"))
+                .filter(lease -> !lease.textAt("/spec/renewTime").isEmpty())
+                .filter(lease -> Instant.parse(lease.textAt("/spec/renewTime"))
                         .plusSeconds(lease.at("/spec/leaseDurationSeconds").asLong(0))
                         .isAfter(cluster.now()))
                 .count();

@@ -10,7 +10,7 @@ final class JsonReport {
 
     private JsonReport() {}
 
-    static ObjectNode of(String server, String version, List<CheckResult> results) {
+    static ObjectNode render(String server, String version, List<CheckResult> results) {
         ObjectNode report = Json.object().put("server", server).put("version", version);
         ObjectNode summary = report.putObject("summary");
         for (String status : List.of("pass", "fail", "question", "unknown", "skipped")) {

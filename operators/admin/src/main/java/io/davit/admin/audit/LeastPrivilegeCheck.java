@@ -27,20 +27,20 @@ final class LeastPrivilegeCheck {
                 .filter(binding -> !binding.labels().containsKey("kubernetes.io/bootstrapping"))
                 .flatMap(binding -> Stream.ofNullable(roles.get(roleOf(binding)))
                         .flatMap(role -> excessPermissions(cluster, binding, role)));
-        Stream<Finding> servers = ControlPlane.pods(cluster, "kube-apiserver").stream()
-                .filter(pod -> ControlPlane.flag(pod, "--authorization-mode")
+        Stream<Finding> servers = ControlPlane.componentPods(cluster, "kube-apiserver").stream()
+                .filter(pod -> ControlPlane.flagValue(pod, "--authorization-mode")
                         .orElse("")
                         .contains("AlwaysAllow"))
                 .map(pod -> pod.finding(
-                        "allows every request; set --authorization-mode=Node,RBAC", pod.kubectl("describe")));
+                        "allows every request; set --authorization-mode=Node,RBAC", pod.kubectlCommand("describe")));
         return Outcome.of(
                 Stream.concat(servers, bindings),
                 "no service account has full permissions, and no catch-all built-in group can write objects or read Secrets");
     }
 
     private static String roleOf(ClusterObject binding) {
-        String kind = binding.text("/roleRef/kind");
-        return kind + " " + (kind.equals("Role") ? binding.namespace() + "/" : "") + binding.text("/roleRef/name");
+        String kind = binding.textAt("/roleRef/kind");
+        return kind + " " + (kind.equals("Role") ? binding.namespace() + "/" : "") + binding.textAt("/roleRef/name");
     }
 
     private static Stream<Finding> excessPermissions(Cluster cluster, ClusterObject binding, ClusterObject role) {
@@ -55,7 +55,7 @@ final class LeastPrivilegeCheck {
             if (account.isEmpty() && PUBLIC_SUBJECTS.contains(name) && sensitive) {
                 return Stream.of(binding.finding(
                         "lets " + name + " write objects or read Secrets through " + role.title(),
-                        binding.kubectl("edit")));
+                        binding.kubectlCommand("edit")));
             }
             if (!account.isEmpty() && isWildcard && cluster.isAudited(account.substring(0, account.indexOf('/')))) {
                 return Stream.of(binding.finding(

@@ -44,15 +44,15 @@ final class NetworkChecks {
         return Outcome.of(
                 nodes.stream()
                         .flatMap(node -> node
-                                .condition("NetworkUnavailable", "True")
-                                .or(() -> node.condition("Ready", "False")
+                                .findCondition("NetworkUnavailable", "True")
+                                .or(() -> node.findCondition("Ready", "False")
                                         .filter(ready -> ready.path("message")
                                                 .asString("")
                                                 .contains("NetworkPluginNotReady")))
                                 .map(condition -> node.finding(
                                         "has no pod network: "
                                                 + condition.path("message").asString(""),
-                                        node.kubectl("describe")))
+                                        node.kubectlCommand("describe")))
                                 .stream()),
                 new Outcome.Manual(
                         "Does the CNI plugin" + plugin
@@ -66,8 +66,8 @@ final class NetworkChecks {
                         cluster.listAll(AuditedResource.SERVICE_CIDRS)
                                 .flatMap(each -> each.elementsAt("/spec/cidrs"))
                                 .map(each -> each.asString("")),
-                        ControlPlane.pods(cluster, "kube-apiserver").stream()
-                                .flatMap(pod -> ControlPlane.flag(pod, "--service-cluster-ip-range").stream())
+                        ControlPlane.componentPods(cluster, "kube-apiserver").stream()
+                                .flatMap(pod -> ControlPlane.flagValue(pod, "--service-cluster-ip-range").stream())
                                 .flatMap(flag -> Stream.of(flag.split(","))))
                 .flatMap(text -> Stream.ofNullable(Cidr.lenient(text)))
                 .distinct()
@@ -101,7 +101,7 @@ final class NetworkChecks {
                             .filter(range -> range.contains(address))
                             .forEach(range ->
                                     problems.add("its address " + address + " is in the Service CIDR " + range)));
-            problems.forEach(problem -> findings.add(node.finding(problem, node.kubectl("describe"))));
+            problems.forEach(problem -> findings.add(node.finding(problem, node.kubectlCommand("describe"))));
         }
         return Outcome.of(
                 findings.stream(),
@@ -133,11 +133,11 @@ final class NetworkChecks {
     }
 
     private static Stream<Finding> missingControllerFindings(ClusterObject ingress, List<ClusterObject> classes) {
-        String desired = ingress.text("/spec/ingressClassName");
+        String desired = ingress.textAt("/spec/ingressClassName");
         boolean served = !ingress.at("/status/loadBalancer/ingress").isEmpty()
                 || classes.stream()
                         .anyMatch(each -> desired.isEmpty()
-                                ? each.text("/metadata/annotations/ingressclass.kubernetes.io~1is-default-class")
+                                ? each.textAt("/metadata/annotations/ingressclass.kubernetes.io~1is-default-class")
                                         .equals("true")
                                 : each.name().equals(desired));
         return served

@@ -80,16 +80,16 @@ public final class ProductionAudit {
         return results.stream().noneMatch(each -> each.outcome() instanceof Outcome.Unknown);
     }
 
-    /** Returns the text report, with at most {@code findings} findings per check. */
-    public List<String> lines(int findings) {
-        return TextReport.lines(server, version, results, findings);
+    /** Returns the text report, with at most {@code maxFindings} findings per check. */
+    public List<String> toTextLines(int maxFindings) {
+        return TextReport.formatLines(server, version, results, maxFindings);
     }
 
-    public ObjectNode json() {
-        return JsonReport.of(server, version, results);
+    public ObjectNode toJson() {
+        return JsonReport.render(server, version, results);
     }
 
-    public ObjectNode sarif() {
-        return SarifResults.of(results, isComplete());
+    public ObjectNode toSarif() {
+        return SarifResults.render(results, isComplete());
     }
 }

@@ -13,22 +13,23 @@ final class SarifResults {
 
     private SarifResults() {}
 
-    static ObjectNode of(List<CheckResult> results, boolean complete) {
+    static ObjectNode render(List<CheckResult> results, boolean complete) {
         SarifReport report = new SarifReport();
         for (CheckResult result : results) {
             ObjectNode rule = report.addRule(result.check().id());
             rule.putObject("shortDescription").put("text", result.check().title());
             rule.putObject("properties").putArray("tags").add(result.area());
-            result.findings().forEach(finding -> add(report, result, "fail", finding));
+            result.findings().forEach(finding -> addResult(report, result, "fail", finding));
             String kind = result.outcome() instanceof Outcome.Manual ? "review" : "open";
             result.command()
-                    .ifPresent(command -> add(report, result, kind, Finding.ofCluster(result.message(), command)));
+                    .ifPresent(
+                            command -> addResult(report, result, kind, Finding.ofCluster(result.message(), command)));
         }
         report.toJson().withObject("/runs/0/invocations/0").put("executionSuccessful", complete);
         return report.toJson();
     }
 
-    private static void add(SarifReport report, CheckResult of, String kind, Finding finding) {
+    private static void addResult(SarifReport report, CheckResult checkResult, String kind, Finding finding) {
         ClusterObject clusterObject = finding.object();
         // Code scanning tools drop results without a file, so each object stands in for one.
         Stream<String> path = clusterObject == null
@@ -40,7 +41,7 @@ final class SarifResults {
                                 clusterObject.name())
                         .filter(segment -> !segment.isEmpty());
         String message = finding.text() + "\nCommand: " + finding.command();
-        report.addResult(of.check().id(), kind.equals("fail") ? "error" : "none", message, path)
+        report.addResult(checkResult.check().id(), kind.equals("fail") ? "error" : "none", message, path)
                 .put("kind", kind)
                 .withObject("/locations/0/logicalLocations/0")
                 .put("fullyQualifiedName", clusterObject == null ? "cluster" : clusterObject.title())

@@ -33,7 +33,7 @@ final class SecurityChecks {
                 .filter(policy -> ClusterObject.containsAny(policy.at("/spec/policyTypes"), "Ingress"))
                 .collect(Collectors.groupingBy(ClusterObject::namespace));
         return Outcome.of(
-                Workload.audited(cluster)
+                Workload.listAudited(cluster)
                         .filter(each -> policies.getOrDefault(each.object().namespace(), List.of()).stream()
                                 .noneMatch(policy -> each.isSelectedBy(policy, "/spec/podSelector")))
                         .map(each -> each.object()
@@ -46,14 +46,14 @@ final class SecurityChecks {
 
     private static Outcome checkSecurityContexts(Cluster cluster) {
         return Outcome.of(
-                Workload.audited(cluster)
+                Workload.listAudited(cluster)
                         .flatMap(each -> each.containerFindings(
-                                container -> risks(each.podSpec(), container.path("securityContext")),
-                                _ -> each.object().kubectl("edit"))),
+                                container -> findRisks(each.podSpec(), container.path("securityContext")),
+                                _ -> each.object().kubectlCommand("edit"))),
                 "no container is privileged, can run as root or uses host namespaces");
     }
 
-    private static List<String> risks(JsonNode pod, JsonNode context) {
+    private static List<String> findRisks(JsonNode pod, JsonNode context) {
         List<String> risks = new ArrayList<>();
         if (context.path("privileged").asBoolean(false)) {
             risks.add("is privileged");
@@ -76,19 +76,19 @@ final class SecurityChecks {
     }
 
     private static Outcome checkAuditLog(Cluster cluster) {
-        List<ClusterObject> servers = ControlPlane.pods(cluster, "kube-apiserver");
-        Predicate<ClusterObject> sends =
-                pod -> ControlPlane.flag(pod, "--audit-webhook-config-file").isPresent();
-        Predicate<ClusterObject> writes =
-                pod -> ControlPlane.flag(pod, "--audit-policy-file").isPresent()
-                        && (sends.test(pod)
-                                || ControlPlane.flag(pod, "--audit-log-path").isPresent());
+        List<ClusterObject> servers = ControlPlane.componentPods(cluster, "kube-apiserver");
+        Predicate<ClusterObject> sends = pod ->
+                ControlPlane.flagValue(pod, "--audit-webhook-config-file").isPresent();
+        Predicate<ClusterObject> writes = pod -> ControlPlane.flagValue(pod, "--audit-policy-file")
+                        .isPresent()
+                && (sends.test(pod)
+                        || ControlPlane.flagValue(pod, "--audit-log-path").isPresent());
         return Outcome.of(
                 servers.stream()
                         .filter(writes.negate())
                         .map(pod -> pod.finding(
                                 "writes no audit log; set --audit-policy-file, and --audit-log-path or --audit-webhook-config-file",
-                                pod.kubectl("describe"))),
+                                pod.kubectlCommand("describe"))),
                 !servers.isEmpty() && servers.stream().allMatch(sends)
                         ? new Outcome.Passed("every API server sends its audit events to a webhook")
                         : new Outcome.Manual(
@@ -105,7 +105,7 @@ final class SecurityChecks {
                                 + " or later",
                         "kubeadm upgrade plan"))
                 : Stream.empty();
-        Stream<Finding> images = Workload.audited(cluster)
+        Stream<Finding> images = Workload.listAudited(cluster)
                 .flatMap(each -> each.containerFindings(
                         container -> ImageReference.of(container.path("image").asString(""))
                                         .version()
@@ -113,7 +113,7 @@ final class SecurityChecks {
                                 ? List.of("uses image "
                                         + container.path("image").asString("") + ", which is not pinned to a version")
                                 : List.of(),
-                        name -> each.object().kubectl("set image") + " " + name + "=IMAGE:VERSION"));
+                        name -> each.object().kubectlCommand("set image") + " " + name + "=IMAGE:VERSION"));
         return Outcome.of(
                 Stream.concat(release, images),
                 new Outcome.Manual(
@@ -122,8 +122,9 @@ final class SecurityChecks {
     }
 
     private static Outcome checkAdmissionControl(Cluster cluster) {
-        Set<String> used =
-                Workload.audited(cluster).map(each -> each.object().namespace()).collect(Collectors.toSet());
+        Set<String> used = Workload.listAudited(cluster)
+                .map(each -> each.object().namespace())
+                .collect(Collectors.toSet());
         Stream<Finding> open = hasPodAdmissionControl(cluster)
                 ? Stream.empty()
                 : cluster.listAll(AuditedResource.NAMESPACES)
@@ -134,7 +135,7 @@ final class SecurityChecks {
                                 .equals("privileged"))
                         .map(namespace -> namespace.finding(
                                 "admits any pod: no Pod Security level, admission policy or webhook applies",
-                                namespace.kubectl("label") + " --overwrite " + ENFORCE_LABEL + "=baseline"));
+                                namespace.kubectlCommand("label") + " --overwrite " + ENFORCE_LABEL + "=baseline"));
         return Outcome.of(
                 open,
                 AddOn.IMAGE_SCANNER.passIfRunning(
@@ -149,7 +150,7 @@ final class SecurityChecks {
                 && ClusterObject.containsAny(rule.path("operations"), "CREATE", "*");
         Set<String> enforced = cluster.listAll(AuditedResource.POLICY_BINDINGS)
                 .filter(binding -> ClusterObject.containsAny(binding.at("/spec/validationActions"), "Deny"))
-                .map(binding -> binding.text("/spec/policyName"))
+                .map(binding -> binding.textAt("/spec/policyName"))
                 .collect(Collectors.toSet());
         return cluster.listAll(AuditedResource.POLICIES)
                         .filter(policy -> enforced.contains(policy.name()))

@@ -32,10 +32,10 @@ final class StorageChecks {
                 .map(ClusterObject::name)
                 .collect(Collectors.toSet());
         Stream<Finding> claims = cluster.listAudited(AuditedResource.CLAIMS).flatMap(claim -> {
-            String desired = claim.text("/spec/storageClassName");
-            String phase = claim.text("/status/phase");
+            String desired = claim.textAt("/spec/storageClassName");
+            String phase = claim.textAt("/status/phase");
             if (phase.equals("Lost")) {
-                return Stream.of(claim.finding("has lost its volume", claim.kubectl("describe")));
+                return Stream.of(claim.finding("has lost its volume", claim.kubectlCommand("describe")));
             }
             return !phase.equals("Bound") && !desired.isEmpty() && !classes.contains(desired)
                     ? Stream.of(claim.finding(
@@ -45,9 +45,9 @@ final class StorageChecks {
         });
         Stream<Finding> volumes = cluster.listAll(AuditedResource.VOLUMES)
                 .filter(volume -> volume.at("/spec/hostPath").isObject()
-                        && cluster.isAudited(volume.text("/spec/claimRef/namespace")))
-                .map(volume ->
-                        volume.finding("is a hostPath, whose data is lost with its node", volume.kubectl("describe")));
+                        && cluster.isAudited(volume.textAt("/spec/claimRef/namespace")))
+                .map(volume -> volume.finding(
+                        "is a hostPath, whose data is lost with its node", volume.kubectlCommand("describe")));
         return Outcome.of(
                 Stream.concat(claims, volumes),
                 new Outcome.Manual(
@@ -71,13 +71,14 @@ final class StorageChecks {
             case 0 ->
                 Outcome.failed(
                         "no StorageClass is the default",
-                        classes.getFirst().kubectl("annotate") + " --overwrite " + DEFAULT_CLASS_ANNOTATION + "=true");
+                        classes.getFirst().kubectlCommand("annotate") + " --overwrite " + DEFAULT_CLASS_ANNOTATION
+                                + "=true");
             case 1 -> new Outcome.Passed("the default is " + defaults.getFirst().name());
             default ->
                 new Outcome.Failed(defaults.stream()
                         .map(each -> each.finding(
                                 "is one of " + defaults.size() + " default StorageClasses",
-                                each.kubectl("annotate") + " " + DEFAULT_CLASS_ANNOTATION + "-"))
+                                each.kubectlCommand("annotate") + " " + DEFAULT_CLASS_ANNOTATION + "-"))
                         .toList());
         };
     }

@@ -12,7 +12,7 @@ final class TextReport {
 
     private TextReport() {}
 
-    static List<String> lines(String server, String version, List<CheckResult> results, int max) {
+    static List<String> formatLines(String server, String version, List<CheckResult> results, int max) {
         List<String> lines = new ArrayList<>(List.of("Audit of " + server + ", Kubernetes " + version));
         String area = "";
         for (CheckResult result : results) {
@@ -23,14 +23,14 @@ final class TextReport {
                 area = result.area();
                 lines.addAll(List.of("", area));
             }
-            add(lines, result, max);
+            appendResult(lines, result, max);
         }
         List<CheckResult> questions = results.stream()
                 .filter(each -> each.outcome() instanceof Outcome.Manual)
                 .toList();
         if (!questions.isEmpty()) {
             lines.addAll(List.of("", "Manual checks"));
-            questions.forEach(request -> add(lines, request, max));
+            questions.forEach(request -> appendResult(lines, request, max));
         }
         Function<String, Long> count = status -> results.stream()
                 .filter(each -> each.outcome().status().equals(status))
@@ -46,7 +46,7 @@ final class TextReport {
         return lines;
     }
 
-    private static void add(List<String> lines, CheckResult result, int max) {
+    private static void appendResult(List<String> lines, CheckResult result, int max) {
         lines.add("  %-8s %s (%s)"
                 .formatted(
                         result.outcome().status().toUpperCase(Locale.ROOT),

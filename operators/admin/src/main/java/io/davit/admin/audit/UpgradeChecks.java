@@ -36,7 +36,7 @@ final class UpgradeChecks {
     private static Outcome checkDisruptionBudgets(Cluster cluster) {
         List<ClusterObject> budgets =
                 cluster.listAll(AuditedResource.DISRUPTION_BUDGETS).toList();
-        List<Workload> workloads = Workload.replicated(cluster).toList();
+        List<Workload> workloads = Workload.listReplicated(cluster).toList();
         Stream<Finding> unguarded = workloads.stream()
                 .filter(each -> each.replicas() > 1
                         && budgets.stream().noneMatch(budget -> each.isSelectedBy(budget, "/spec/selector")))
@@ -56,8 +56,8 @@ final class UpgradeChecks {
                                 .filter(each -> each.isSelectedBy(budget, "/spec/selector"))
                                 .mapToInt(Workload::replicas)
                                 .sum()))
-                .map(budget ->
-                        budget.finding("never allows an eviction, so a drain blocks forever", budget.kubectl("edit")));
+                .map(budget -> budget.finding(
+                        "never allows an eviction, so a drain blocks forever", budget.kubectlCommand("edit")));
         return Outcome.of(
                 Stream.concat(unguarded, blocking),
                 "every replicated workload has a PodDisruptionBudget, and none blocks a drain");
@@ -71,17 +71,17 @@ final class UpgradeChecks {
                 ? Math.ceilDiv(Long.parseLong(text.substring(0, text.length() - 1)) * replicas, 100)
                 : min.asLong(0);
         return replicas > 0
-                && (required >= replicas || Set.of("0", "0%").contains(budget.text("/spec/maxUnavailable")));
+                && (required >= replicas || Set.of("0", "0%").contains(budget.textAt("/spec/maxUnavailable")));
     }
 
     private static Outcome checkRollback(Cluster cluster) {
         return Outcome.of(
-                Workload.replicated(cluster)
+                Workload.listReplicated(cluster)
                         .map(Workload::object)
                         .filter(each -> each.at("/spec/revisionHistoryLimit").asInt(1) == 0)
                         .map(each -> each.finding(
                                 "keeps no revision history, so kubectl rollout undo cannot work",
-                                each.kubectl("patch") + " -p '{\"spec\":{\"revisionHistoryLimit\":10}}'")),
+                                each.kubectlCommand("patch") + " -p '{\"spec\":{\"revisionHistoryLimit\":10}}'")),
                 new Outcome.Manual(
                         "Is the rollback procedure documented for the cluster and for each application?",
                         "helm history RELEASE"));

@@ -45,12 +45,12 @@ final class VersionChecks {
     private VersionChecks() {}
 
     private static Outcome checkControlPlane(Cluster cluster) {
-        List<ClusterObject> servers = ControlPlane.pods(cluster, "kube-apiserver");
+        List<ClusterObject> servers = ControlPlane.componentPods(cluster, "kube-apiserver");
         List<ClusterObject> pods = Stream.of("kube-apiserver", "kube-controller-manager", "kube-scheduler")
-                .flatMap(component -> ControlPlane.pods(cluster, component).stream())
+                .flatMap(component -> ControlPlane.componentPods(cluster, component).stream())
                 .toList();
         List<ComponentVersion> versions = apiServerVersions(cluster);
-        return evaluate(
+        return checkVersions(
                 pods,
                 VersionChecks::imageVersion,
                 (pod, version) -> SkewPolicy.checkControlPlane(
@@ -64,7 +64,7 @@ final class VersionChecks {
 
     private static Outcome checkKubelets(Cluster cluster) {
         List<ComponentVersion> servers = apiServerVersions(cluster);
-        return evaluate(
+        return checkVersions(
                 cluster.listAll(AuditedResource.NODES).toList(),
                 VersionChecks::kubeletVersion,
                 (_, version) -> SkewPolicy.checkNodeAgent(version, servers.getFirst(), servers.getLast())
@@ -80,11 +80,11 @@ final class VersionChecks {
         Map<String, ComponentVersion> kubelets = new HashMap<>();
         cluster.listAll(AuditedResource.NODES)
                 .forEach(node -> kubeletVersion(node).ifPresent(version -> kubelets.put(node.name(), version)));
-        return evaluate(
-                ControlPlane.pods(cluster, "kube-proxy"),
+        return checkVersions(
+                ControlPlane.componentPods(cluster, "kube-proxy"),
                 VersionChecks::imageVersion,
                 (pod, version) -> SkewPolicy.checkNodeAgent(version, servers.getFirst(), servers.getLast())
-                        .or(() -> Optional.ofNullable(kubelets.get(pod.text("/spec/nodeName")))
+                        .or(() -> Optional.ofNullable(kubelets.get(pod.textAt("/spec/nodeName")))
                                 .flatMap(kubelet -> SkewPolicy.checkProxyAndKubelet(version, kubelet))),
                 "kubectl set image daemonset/kube-proxy -n kube-system kube-proxy=IMAGE:v" + servers.getFirst(),
                 new Outcome.Manual(
@@ -94,8 +94,8 @@ final class VersionChecks {
 
     private static Outcome checkEtcd(Cluster cluster) {
         ComponentVersion newest = apiServerVersions(cluster).getLast();
-        return evaluate(
-                ControlPlane.pods(cluster, "etcd"),
+        return checkVersions(
+                ControlPlane.componentPods(cluster, "etcd"),
                 VersionChecks::imageVersion,
                 (_, version) -> SkewPolicy.checkEtcd(version, newest),
                 "kubeadm upgrade plan",
@@ -107,8 +107,8 @@ final class VersionChecks {
 
     private static Outcome checkRuntimes(Cluster cluster) {
         Function<ClusterObject, String[]> runtime =
-                node -> node.text("/status/nodeInfo/containerRuntimeVersion").split("://", 2);
-        return evaluate(
+                node -> node.textAt("/status/nodeInfo/containerRuntimeVersion").split("://", 2);
+        return checkVersions(
                 cluster.listAll(AuditedResource.NODES).toList(),
                 node -> Optional.of(runtime.apply(node))
                         .filter(parts -> parts.length == 2 && RUNTIMES.contains(parts[0]))
@@ -121,12 +121,12 @@ final class VersionChecks {
                         GET_NODES_COMMAND));
     }
 
-    private static Outcome evaluate(
+    private static Outcome checkVersions(
             List<ClusterObject> components,
             Function<ClusterObject, Optional<ComponentVersion>> version,
             BiFunction<ClusterObject, ComponentVersion, Optional<String>> rule,
             String command,
-            Outcome.Manual unseen) {
+            Outcome.Manual manualFallback) {
         boolean seen = !components.isEmpty()
                 && components.stream().allMatch(each -> version.apply(each).isPresent());
         String found = components.stream()
@@ -142,14 +142,14 @@ final class VersionChecks {
                                 .flatMap(componentVersion -> rule.apply(each, componentVersion))
                                 .map(problem -> each.finding(problem, command))
                                 .stream()),
-                seen ? new Outcome.Passed(found) : unseen);
+                seen ? new Outcome.Passed(found) : manualFallback);
     }
 
     /** Returns the API server versions, oldest first. */
     private static List<ComponentVersion> apiServerVersions(Cluster cluster) {
         return Stream.concat(
                         Stream.of(cluster.version()),
-                        ControlPlane.pods(cluster, "kube-apiserver").stream()
+                        ControlPlane.componentPods(cluster, "kube-apiserver").stream()
                                 .flatMap(pod -> imageVersion(pod).stream()))
                 .sorted()
                 .toList();
@@ -162,6 +162,6 @@ final class VersionChecks {
     }
 
     private static Optional<ComponentVersion> kubeletVersion(ClusterObject node) {
-        return ComponentVersion.of(node.text("/status/nodeInfo/kubeletVersion"));
+        return ComponentVersion.of(node.textAt("/status/nodeInfo/kubeletVersion"));
     }
 }

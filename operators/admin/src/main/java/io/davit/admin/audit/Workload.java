@@ -14,7 +14,7 @@ record Workload(ClusterObject object, JsonNode template) {
             Set.of("Deployment", "ReplicaSet", "StatefulSet", "DaemonSet", "Job", "CronJob");
 
     /** Returns the workloads in all namespaces, excluding finished pods and Jobs. */
-    static Stream<Workload> all(Cluster cluster) {
+    static Stream<Workload> listAll(Cluster cluster) {
         return of(
                 cluster,
                 AuditedResource.DEPLOYMENTS,
@@ -26,12 +26,12 @@ record Workload(ClusterObject object, JsonNode template) {
                 AuditedResource.PODS);
     }
 
-    static Stream<Workload> audited(Cluster cluster) {
-        return all(cluster).filter(each -> cluster.isAudited(each.object.namespace()));
+    static Stream<Workload> listAudited(Cluster cluster) {
+        return listAll(cluster).filter(each -> cluster.isAudited(each.object.namespace()));
     }
 
     /** Returns the audited Deployments and StatefulSets that are not scaled to zero. */
-    static Stream<Workload> replicated(Cluster cluster) {
+    static Stream<Workload> listReplicated(Cluster cluster) {
         return of(cluster, AuditedResource.DEPLOYMENTS, AuditedResource.STATEFUL_SETS)
                 .filter(each -> cluster.isAudited(each.object.namespace()) && each.replicas() > 0);
     }
@@ -61,10 +61,10 @@ record Workload(ClusterObject object, JsonNode template) {
 
     private static boolean isFinished(ClusterObject clusterObject) {
         return switch (clusterObject.resource()) {
-            case PODS -> Set.of("Succeeded", "Failed").contains(clusterObject.text("/status/phase"));
+            case PODS -> Set.of("Succeeded", "Failed").contains(clusterObject.textAt("/status/phase"));
             case JOBS ->
-                clusterObject.condition("Complete", "True").isPresent()
-                        || clusterObject.condition("Failed", "True").isPresent();
+                clusterObject.findCondition("Complete", "True").isPresent()
+                        || clusterObject.findCondition("Failed", "True").isPresent();
             case REPLICA_SETS -> clusterObject.at("/spec/replicas").asInt(1) == 0;
             default -> false;
         };

@@ -30,32 +30,36 @@ public final class Kubeconfigs {
      * Reads a user's files as kubectl does, and runs the credential plugin.
      *
      * @param context null for the current context
-     * @param as the user to impersonate instead of the kubeconfig's {@code as}, or empty
+     * @param impersonatedUser the user to impersonate instead of the kubeconfig's {@code impersonatedUser}, or empty
      */
-    public static ClientConfig forUser(List<Path> files, @Nullable String context, String as, Clock clock) {
+    public static ClientConfig forUser(
+            List<Path> files, @Nullable String context, String impersonatedUser, Clock clock) {
         return translateErrors(() -> {
             KubeconfigFiles merged = read(files);
-            return config(merged, merged.context(context, as, clock));
+            return toClientConfig(merged, merged.resolveContext(context, impersonatedUser, clock));
         });
     }
 
     /** Like {@link #forUser}, but reads no credentials and runs no credential plugin. */
-    public static ClientConfig withoutCredentials(List<Path> files, @Nullable String context, String as) {
+    public static ClientConfig withoutCredentials(List<Path> files, @Nullable String context, String impersonatedUser) {
         return translateErrors(() -> {
             KubeconfigFiles merged = read(files);
-            return config(merged, merged.context(context, as, Clock.systemUTC()).withToken(""));
+            return toClientConfig(
+                    merged,
+                    merged.resolveContext(context, impersonatedUser, Clock.systemUTC())
+                            .withToken(""));
         });
     }
 
     static ClientConfig forServer(Path file) {
         return translateErrors(() -> {
             KubeconfigFiles one = read(List.of(file));
-            KubeconfigContext context = one.context(null, "", Clock.systemUTC());
+            KubeconfigContext context = one.resolveContext(null, "", Clock.systemUTC());
             requireNoPlugin(context.user());
             if (!context.impersonation().isEmpty()) {
                 throw new ClientException(one + " uses impersonation (as), which is not supported here");
             }
-            return config(one, context);
+            return toClientConfig(one, context);
         });
     }
 
@@ -71,7 +75,8 @@ public final class Kubeconfigs {
                 requireNoPlugin(user);
                 requireNoAuthProvider(user);
                 UserCredentials credentials = user.credentials();
-                users.put(name, new WebhookUsers.User(certificate(credentials, user), credentials.authorization()));
+                users.put(
+                        name, new WebhookUsers.User(certificate(credentials, user), credentials.authorizationHeader()));
             });
             one.currentUser().map(users::get).ifPresent(current -> users.putIfAbsent("*", current));
             return users;
@@ -86,7 +91,7 @@ public final class Kubeconfigs {
         return KubeconfigFiles.read(files);
     }
 
-    private static ClientConfig config(KubeconfigFiles files, KubeconfigContext context) {
+    private static ClientConfig toClientConfig(KubeconfigFiles files, KubeconfigContext context) {
         requireNoAuthProvider(context.user());
         KubeconfigCluster cluster = context.cluster();
         List<X509Certificate> caCertificates = caCertificates(cluster, files);

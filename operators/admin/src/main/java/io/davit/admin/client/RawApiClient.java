@@ -36,7 +36,7 @@ public final class RawApiClient implements AutoCloseable {
     private static final int NOT_FOUND = 404;
     private static final int TOO_MANY_REQUESTS = 429;
     private static final int MAX_RETRIES = 10;
-    private static final String JSON = "application/json";
+    private static final String JSON_MEDIA_TYPE = "application/json";
 
     private final Function<ClientConfig, Transport> transportFactory;
 
@@ -83,23 +83,24 @@ public final class RawApiClient implements AutoCloseable {
     }
 
     public ApiResponse get(String path) {
-        return get(path, JSON);
+        return get(path, JSON_MEDIA_TYPE);
     }
 
     /** Creates or updates the object with server-side apply. */
     public ApiResponse apply(String path, ObjectNode object) {
         Body body = new Body("application/apply-patch+yaml", Json.text(object));
-        return readResponse(send("PATCH", path + "?fieldManager=davit&force=true", JSON, body));
+        return readResponse(send("PATCH", path + "?fieldManager=davit&force=true", JSON_MEDIA_TYPE, body));
     }
 
     /** Sends a POST request without a body. */
     public ApiResponse post(String path) {
-        return readResponse(send("POST", path, JSON, null));
+        return readResponse(send("POST", path, JSON_MEDIA_TYPE, null));
     }
 
     /** Creates an object in the collection at the path. */
     public ApiResponse create(String path, ObjectNode object) {
-        return readResponse(send("POST", path + "?fieldManager=davit", JSON, new Body(JSON, Json.text(object))));
+        return readResponse(send(
+                "POST", path + "?fieldManager=davit", JSON_MEDIA_TYPE, new Body(JSON_MEDIA_TYPE, Json.text(object))));
     }
 
     private ApiResponse readResponse(Response response) {
@@ -108,7 +109,7 @@ public final class RawApiClient implements AutoCloseable {
                 return new ApiResponse(response.code(), body);
             }
         } catch (IOException e) {
-            throw failure(e);
+            throw toClientException(e);
         } catch (ApiException e) {
             if (response.code() == NOT_FOUND) {
                 // API servers respond like this for API groups that they do not serve
@@ -122,7 +123,7 @@ public final class RawApiClient implements AutoCloseable {
     /** Reads a stream of JSON objects to its end. The query must set {@code timeoutSeconds} so that the stream ends. */
     public Iterable<JsonNode> stream(String path) {
         BufferedReader lines = new BufferedReader(
-                new InputStreamReader(send("GET", path, JSON, null).body(), StandardCharsets.UTF_8));
+                new InputStreamReader(send("GET", path, JSON_MEDIA_TYPE, null).body(), StandardCharsets.UTF_8));
         return () -> lines.lines().map(Json::parse).iterator();
     }
 
@@ -150,7 +151,7 @@ public final class RawApiClient implements AutoCloseable {
         try {
             for (int retries = 0; ; retries++) {
                 ClientConfig used = refreshConfig();
-                Response response = transport(used).send(request(used, method, path, accept, body));
+                Response response = transport(used).send(buildRequest(used, method, path, accept, body));
                 Optional<Duration> delay = retries < MAX_RETRIES ? retryDelay(response) : Optional.empty();
                 if (response.code() == UNAUTHORIZED && !reauthenticated) {
                     reauthenticated = true;
@@ -164,7 +165,7 @@ public final class RawApiClient implements AutoCloseable {
                 Thread.sleep(delay.get());
             }
         } catch (IOException e) {
-            throw failure(e);
+            throw toClientException(e);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new ClientException("interrupted", e);
@@ -183,7 +184,7 @@ public final class RawApiClient implements AutoCloseable {
         return transports.computeIfAbsent(certificate, _ -> transportFactory.apply(config));
     }
 
-    private static Request request(
+    private static Request buildRequest(
             ClientConfig config, String method, String path, String accept, @Nullable Body body) {
         Map<String, List<String>> headers = new LinkedHashMap<>(config.headers());
         headers.put("Accept", List.of(accept));
@@ -199,7 +200,7 @@ public final class RawApiClient implements AutoCloseable {
                 .filter(delay -> delay.compareTo(Transport.TIMEOUT) <= 0);
     }
 
-    private ClientException failure(IOException e) {
+    private ClientException toClientException(IOException e) {
         URI proxy = clientConfig.proxy();
         String message = switch (e) {
             case SSLException _ ->

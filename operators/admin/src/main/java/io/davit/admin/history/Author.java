@@ -43,8 +43,8 @@ record Author(String manager, String operation, String subresource, String time)
                     .orElseThrow();
         }
         return now.stream()
-                .filter(entry -> countOwned(entry, changes) > 0)
-                .max(Comparator.<JsonNode>comparingLong(entry -> countOwned(entry, changes))
+                .filter(entry -> countOwnedChanges(entry, changes) > 0)
+                .max(Comparator.<JsonNode>comparingLong(entry -> countOwnedChanges(entry, changes))
                         .thenComparing(entry -> text(entry, "time")))
                 .map(Author::of)
                 .orElse(null);
@@ -67,7 +67,7 @@ record Author(String manager, String operation, String subresource, String time)
                 .allMatch(field -> text(entry, field).equals(text(other, field)));
     }
 
-    private static long countOwned(JsonNode entry, List<FieldChange> changes) {
+    private static long countOwnedChanges(JsonNode entry, List<FieldChange> changes) {
         return changes.stream()
                 .filter(change -> change.after() != null && owns(entry.path("fieldsV1"), change.path()))
                 .count();

@@ -36,25 +36,25 @@ public final class ChangeLines {
     public List<String> between(ObjectNode before, ObjectNode after, boolean secret) {
         List<FieldChange> changes = FieldDiff.between(before, after);
         return (secret ? SecretRedaction.redactChanges(changes) : changes)
-                .stream().map(this::line).toList();
+                .stream().map(this::formatChange).toList();
     }
 
     /** Returns the changed fields without their values. */
-    public List<String> fields(ObjectNode before, ObjectNode after) {
+    public List<String> changedFields(ObjectNode before, ObjectNode after) {
         return FieldDiff.between(before, after).stream()
-                .map(change -> printable(FieldPathSegment.text(change.path())))
+                .map(change -> escapeUnprintable(FieldPathSegment.format(change.path())))
                 .toList();
     }
 
-    String line(FieldChange change) {
+    String formatChange(FieldChange change) {
         String values = change.secret()
                 ? "(secret) " + changeType(change)
                 : format(change.before()) + arrow + format(change.after());
-        return printable(FieldPathSegment.text(change.path()) + ": ") + printable(values);
+        return escapeUnprintable(FieldPathSegment.format(change.path()) + ": ") + escapeUnprintable(values);
     }
 
     /** Escapes control characters and characters that the terminal's charset cannot encode. */
-    public String printable(String text) {
+    public String escapeUnprintable(String text) {
         StringBuilder printable = new StringBuilder(text.length());
         text.codePoints().forEach(point -> {
             String character = Character.toString(point);

@@ -83,7 +83,7 @@ final class FieldDiff {
         if (Json.same(before, after)) {
             return;
         }
-        List<String> keys = keys(before, after);
+        List<String> keys = findListKeys(before, after);
         if (keys != null) {
             diffByKey(keys, before, after);
         } else if (before.isEmpty()
@@ -98,16 +98,16 @@ final class FieldDiff {
     }
 
     private void diffByKey(List<String> keys, ArrayNode before, ArrayNode after) {
-        Map<List<JsonNode>, ObjectNode> old = byKey(keys, before);
-        Map<List<JsonNode>, ObjectNode> now = byKey(keys, after);
+        Map<List<JsonNode>, ObjectNode> old = indexByKey(keys, before);
+        Map<List<JsonNode>, ObjectNode> now = indexByKey(keys, after);
         int previousSize = changes.size();
         for (JsonNode element : before) {
             if (element instanceof ObjectNode object) {
-                diffAt(new FieldPathSegment.Keyed(keys, object), object, now.get(key(keys, object)));
+                diffAt(new FieldPathSegment.Keyed(keys, object), object, now.get(keyValues(keys, object)));
             }
         }
         for (JsonNode element : after) {
-            if (element instanceof ObjectNode object && !old.containsKey(key(keys, object))) {
+            if (element instanceof ObjectNode object && !old.containsKey(keyValues(keys, object))) {
                 diffAt(new FieldPathSegment.Keyed(keys, object), null, object);
             }
         }
@@ -123,7 +123,7 @@ final class FieldDiff {
         path.removeLast();
     }
 
-    private static @Nullable List<String> keys(ArrayNode before, ArrayNode after) {
+    private static @Nullable List<String> findListKeys(ArrayNode before, ArrayNode after) {
         return CANDIDATE_LIST_KEYS.stream()
                 .filter(keys -> areUniqueKeys(keys, before) && areUniqueKeys(keys, after))
                 .findFirst()
@@ -136,20 +136,20 @@ final class FieldDiff {
                 return false;
             }
         }
-        return byKey(keys, list).size() == list.size();
+        return indexByKey(keys, list).size() == list.size();
     }
 
-    private static Map<List<JsonNode>, ObjectNode> byKey(List<String> keys, ArrayNode list) {
+    private static Map<List<JsonNode>, ObjectNode> indexByKey(List<String> keys, ArrayNode list) {
         Map<List<JsonNode>, ObjectNode> elements = new HashMap<>();
         for (JsonNode element : list) {
             if (element instanceof ObjectNode object) {
-                elements.put(key(keys, object), object);
+                elements.put(keyValues(keys, object), object);
             }
         }
         return elements;
     }
 
-    private static List<JsonNode> key(List<String> keys, ObjectNode element) {
+    private static List<JsonNode> keyValues(List<String> keys, ObjectNode element) {
         return keys.stream()
                 .map(key -> Objects.requireNonNull(element.get(key)))
                 .toList();

@@ -12,11 +12,11 @@ sealed interface FieldPathSegment {
     /** An object field or a map key. */
     record Member(String name) implements FieldPathSegment {
 
-        private static final Pattern PLAIN = Pattern.compile("[A-Za-z_$][A-Za-z0-9_-]*");
+        private static final Pattern PLAIN_NAME = Pattern.compile("[A-Za-z_$][A-Za-z0-9_-]*");
 
         @Override
         public String toString() {
-            return PLAIN.matcher(name).matches() ? "." + name : "[" + Json.quote(name) + "]";
+            return PLAIN_NAME.matcher(name).matches() ? "." + name : "[" + Json.quote(name) + "]";
         }
     }
 
@@ -41,7 +41,7 @@ sealed interface FieldPathSegment {
     }
 
     /** Formats a path, such as {@code .spec.containers[name="web"].image}. */
-    static String text(List<FieldPathSegment> path) {
+    static String format(List<FieldPathSegment> path) {
         return path.stream().map(FieldPathSegment::toString).collect(Collectors.joining());
     }
 }

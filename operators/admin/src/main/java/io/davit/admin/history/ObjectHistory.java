@@ -73,7 +73,7 @@ public final class ObjectHistory implements AutoCloseable {
      * @param limit the maximum number of revisions; 0 for all
      * @return true if the walk reached the object's creation or the limit, false if it reached compacted history
      */
-    boolean emit(long at, int limit, Consumer<Revision> to) {
+    boolean emitRevisions(long at, int limit, Consumer<Revision> to) {
         int left = limit == 0 ? Integer.MAX_VALUE : limit;
         ObjectNode state = at == 0 ? currentObject() : stateAt(at);
         if (state == null) {
@@ -84,9 +84,9 @@ public final class ObjectHistory implements AutoCloseable {
         }
         while (left-- > 0) {
             Predecessor previous = predecessorOf(state);
-            to.accept(revision(state, previous));
+            to.accept(toRevision(state, previous));
             switch (previous) {
-                case Predecessor.None none -> {
+                case Predecessor.NoPredecessor none -> {
                     return true;
                 }
                 case Predecessor.Compacted forgotten -> {
@@ -108,25 +108,25 @@ public final class ObjectHistory implements AutoCloseable {
 
         record State(ObjectNode object) implements Predecessor {}
 
-        record None() implements Predecessor {}
+        record NoPredecessor() implements Predecessor {}
 
         record Compacted() implements Predecessor {}
     }
 
     private record Deletion(Revision revision, ObjectNode lastState) {}
 
-    private Revision revision(ObjectNode state, Predecessor previous) {
+    private Revision toRevision(ObjectNode state, Predecessor previous) {
         ObjectNode before = previous instanceof Predecessor.State known ? known.object() : null;
         List<FieldChange> changes = before == null ? List.of() : changes(before, state);
         Author author = Author.of(before, state, changes);
         Event event = switch (previous) {
             case Predecessor.State known -> Event.CHANGED;
-            case Predecessor.None none -> Event.CREATED;
+            case Predecessor.NoPredecessor none -> Event.CREATED;
             case Predecessor.Compacted forgotten -> Event.OLDEST_KEPT;
         };
         String time = event == Event.CREATED ? Meta.of(state).creationTimestamp() : author == null ? "" : author.time();
         String notBefore = time.isEmpty() ? Author.latestTimestamp(before == null ? state : before) : "";
-        return new Revision(revision(state), event, time, notBefore, author, changes);
+        return new Revision(parseResourceVersion(state), event, time, notBefore, author, changes);
     }
 
     private List<FieldChange> changes(ObjectNode before, ObjectNode after) {
@@ -135,16 +135,16 @@ public final class ObjectHistory implements AutoCloseable {
     }
 
     private Predecessor predecessorOf(ObjectNode state) {
-        long revision = revision(state);
+        long revision = parseResourceVersion(state);
         if (revision <= 1) {
-            return new Predecessor.None();
+            return new Predecessor.NoPredecessor();
         }
         ApiResponse response = api.get(pathAtRevision(revision - 1));
         return switch (response.code()) {
-            case 404 -> new Predecessor.None();
+            case 404 -> new Predecessor.NoPredecessor();
             case 410 -> new Predecessor.Compacted();
             case 200 -> {
-                if (revision(response.body()) >= revision) {
+                if (parseResourceVersion(response.body()) >= revision) {
                     throw new ClientException(
                             api.server()
                                     + " cannot show the past revisions of a single object: it returned the latest state (Davit supports this)");
@@ -178,7 +178,7 @@ public final class ObjectHistory implements AutoCloseable {
         if (!response.isOk()) {
             throw new ClientException(response.message());
         }
-        if (revision(response.body()) > revision) {
+        if (parseResourceVersion(response.body()) > revision) {
             throw new ClientException(
                     api.server()
                             + " cannot show the past revisions of a single object: it returned the latest state (Davit supports this)");
@@ -202,7 +202,7 @@ public final class ObjectHistory implements AutoCloseable {
         if (deleted == null) {
             throw new ClientException(displayName() + " not found, now or in the retained history");
         }
-        long revision = revision(deleted);
+        long revision = parseResourceVersion(deleted);
         ObjectNode last = stateAt(revision - 1);
         String time = Meta.of(last).deletionTimestamp();
         String notBefore = time.isEmpty() ? Author.latestTimestamp(last) : "";
@@ -222,7 +222,7 @@ public final class ObjectHistory implements AutoCloseable {
         return oldest.find() ? ": the oldest available is " + oldest.group(1) : "";
     }
 
-    private static long revision(ObjectNode object) {
+    private static long parseResourceVersion(ObjectNode object) {
         try {
             return Long.parseLong(Meta.of(object).resourceVersion());
         } catch (NumberFormatException e) {

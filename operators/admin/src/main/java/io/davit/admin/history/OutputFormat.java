@@ -18,7 +18,7 @@ public enum OutputFormat {
      */
     public void print(ObjectHistory history, long at, int limit, PrintWriter out, Charset charset) {
         Report report = this == TEXT ? new TextReport(history, out, charset) : new StructuredReport(history, this, out);
-        report.finish(history.emit(at, limit, report));
+        report.finish(history.emitRevisions(at, limit, report));
         out.flush();
     }
 }

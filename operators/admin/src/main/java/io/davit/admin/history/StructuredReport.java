@@ -66,7 +66,7 @@ final class StructuredReport implements Report {
     }
 
     private static ObjectNode toJson(FieldChange change) {
-        ObjectNode node = Json.object().put("path", FieldPathSegment.text(change.path()));
+        ObjectNode node = Json.object().put("path", FieldPathSegment.format(change.path()));
         if (change.secret()) {
             return node.put("secret", true);
         }

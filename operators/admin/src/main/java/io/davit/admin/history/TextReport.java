@@ -22,11 +22,11 @@ final class TextReport implements Report {
         if (!started) {
             started = true;
             String namespace = history.namespace();
-            out.println(lines.printable(history.resource().qualifiedName() + "/" + history.name()
+            out.println(lines.escapeUnprintable(history.resource().qualifiedName() + "/" + history.name()
                     + (namespace.isEmpty() ? "" : " in " + namespace)));
         }
         out.println();
-        out.println(lines.printable(headerLine(revision)));
+        out.println(lines.escapeUnprintable(headerLine(revision)));
         switch (revision.event()) {
             case CREATED -> out.println("  created");
             case DELETED -> out.println("  deleted");
@@ -49,7 +49,7 @@ final class TextReport implements Report {
             out.println("  (only field ownership changed)");
         }
         for (FieldChange change : revision.changes()) {
-            out.println("  " + lines.line(change));
+            out.println("  " + lines.formatChange(change));
         }
     }
 

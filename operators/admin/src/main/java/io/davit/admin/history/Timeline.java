@@ -52,7 +52,7 @@ public final class Timeline {
 
     private final Registry registry;
     private final Store store;
-    private final TreeMap<String, StoredResource> byPrefix = new TreeMap<>();
+    private final TreeMap<String, StoredResource> resourcesByPrefix = new TreeMap<>();
     private final Map<Action, Boolean> authorizationCache = new HashMap<>();
     private final ChangeLines lines = new ChangeLines(StandardCharsets.UTF_8);
 
@@ -62,7 +62,7 @@ public final class Timeline {
         this.store = registry.store();
         registry.catalog().all().stream()
                 .map(ServedVersion::stored)
-                .forEach(stored -> byPrefix.put(stored.prefix(), stored));
+                .forEach(stored -> resourcesByPrefix.put(stored.prefix(), stored));
     }
 
     /**
@@ -79,12 +79,12 @@ public final class Timeline {
      * Returns the {@code oldest} and {@code newest} readable revisions, and the {@code time} of revision {@code at} if
      * known.
      */
-    public JsonNode revisions(Query query) {
+    public JsonNode revisionRange(Query query) {
         ObjectNode response =
                 Json.object().put("oldest", store.compactedRevision() + 1).put("newest", store.revision());
-        long at = revision(query, "at", 0);
+        long at = parseRevision(query, "at", 0);
         LongStream.range(0, MAX_TIMESTAMP_DISTANCE)
-                .mapToObj(lookback -> registry.authors().of(at - lookback))
+                .mapToObj(lookback -> registry.authors().authorOf(at - lookback))
                 .flatMap(Optional::stream)
                 .findFirst()
                 .ifPresent(write -> response.put("time", write.time().toString()));
@@ -95,11 +95,14 @@ public final class Timeline {
      * Returns the changes after revision {@code from} up to {@code to}, newest first, for objects that the caller may
      * read. If there may be older changes, {@code next} is the {@code to} value for the next page.
      */
-    public JsonNode changes(Query query, Caller caller) {
+    public JsonNode listChanges(Query query, Caller caller) {
         Filter filter = new Filter(
-                query.first("namespace"), query.first("resource"), query.first("name"), query.flag("people"));
-        long from = Math.max(revision(query, "from", 0), store.compactedRevision());
-        long to = Math.min(revision(query, "to", Long.MAX_VALUE), store.revision());
+                query.firstValue("namespace"),
+                query.firstValue("resource"),
+                query.firstValue("name"),
+                query.booleanValue("people"));
+        long from = Math.max(parseRevision(query, "from", 0), store.compactedRevision());
+        long to = Math.min(parseRevision(query, "to", Long.MAX_VALUE), store.revision());
         ObjectNode response = Json.object().put("to", to);
         ArrayNode items = response.putArray("items");
         try {
@@ -117,20 +120,20 @@ public final class Timeline {
     /** Adds changes until the page is full, and returns the newest revision not yet scanned. */
     private long fillPage(ArrayNode items, Filter filter, Caller caller, long after, long upTo) {
         for (KeyWrite written :
-                KeyChanges.read(store, prefix(filter), after, upTo).reversed()) {
+                KeyChanges.read(store, keyPrefix(filter), after, upTo).reversed()) {
             if (items.size() == PAGE_SIZE) {
                 return written.revision();
             }
             ObjectKey objectKey = parseKey(written.key());
             if (objectKey != null && matches(filter, objectKey, written) && canRead(caller, filter, objectKey)) {
-                items.add(describe(objectKey, written));
+                items.add(describeChange(objectKey, written));
             }
         }
         return after;
     }
 
-    private String prefix(Filter filter) {
-        return byPrefix.values().stream()
+    private String keyPrefix(Filter filter) {
+        return resourcesByPrefix.values().stream()
                 .filter(stored -> nameOf(stored).equals(filter.resource()))
                 .map(stored -> stored.keyPrefix(filter.namespace()))
                 .findFirst()
@@ -139,7 +142,7 @@ public final class Timeline {
 
     /** Resolves a storage key, or returns null if it does not belong to a served resource. */
     private @Nullable ObjectKey parseKey(String key) {
-        Map.Entry<String, StoredResource> found = byPrefix.floorEntry(key);
+        Map.Entry<String, StoredResource> found = resourcesByPrefix.floorEntry(key);
         if (found == null || !key.startsWith(found.getKey())) {
             return null;
         }
@@ -152,20 +155,20 @@ public final class Timeline {
                 key.substring(stored.keyPrefix(namespace).length()));
     }
 
-    private boolean matches(Filter filter, ObjectKey objectKey, KeyWrite written) {
+    private boolean matches(Filter filter, ObjectKey objectKey, KeyWrite keyWrite) {
         boolean isTheNamespace =
                 objectKey.resource().equals("namespaces") && objectKey.name().equals(filter.namespace());
         boolean isNoise =
-                objectKey.resource().equals(LEASES) || (objectKey.resource().equals(EVENTS) && !written.created());
+                objectKey.resource().equals(LEASES) || (objectKey.resource().equals(EVENTS) && !keyWrite.created());
         return (filter.namespace().isEmpty() || filter.namespace().equals(objectKey.namespace()) || isTheNamespace)
                 && (filter.resource().isEmpty() ? !isNoise : filter.resource().equals(objectKey.resource()))
                 && (filter.name().isEmpty() || filter.name().equals(objectKey.name()))
-                && (!filter.humansOnly() || isHumanWrite(written));
+                && (!filter.humansOnly() || isHumanWrite(keyWrite));
     }
 
-    private boolean isHumanWrite(KeyWrite written) {
+    private boolean isHumanWrite(KeyWrite keyWrite) {
         return registry.authors()
-                .of(written.revision())
+                .authorOf(keyWrite.revision())
                 .filter(write -> SYSTEM_USER_PREFIXES.stream().noneMatch(write.user()::startsWith))
                 .isPresent();
     }
@@ -186,19 +189,19 @@ public final class Timeline {
                 action, _ -> registry.authorizer().decide(caller, action).allowed());
     }
 
-    private ObjectNode describe(ObjectKey objectKey, KeyWrite written) {
-        ObjectNode before = written.created() ? null : objectAt(objectKey, written.key(), written.revision() - 1);
-        ObjectNode after = written.deleted() ? null : objectAt(objectKey, written.key(), written.revision());
+    private ObjectNode describeChange(ObjectKey objectKey, KeyWrite keyWrite) {
+        ObjectNode before = keyWrite.created() ? null : objectAt(objectKey, keyWrite.key(), keyWrite.revision() - 1);
+        ObjectNode after = keyWrite.deleted() ? null : objectAt(objectKey, keyWrite.key(), keyWrite.revision());
         ObjectNode item = Json.object()
-                .put("revision", written.revision())
-                .put("verb", verb(written, before, after))
+                .put("revision", keyWrite.revision())
+                .put("verb", verb(keyWrite, before, after))
                 .put("resource", objectKey.resource())
                 .put("namespace", objectKey.namespace())
                 .put("name", objectKey.name());
         if (after != null) {
             describeState(item, objectKey, before, after);
         }
-        registry.authors().of(written.revision()).ifPresent(write -> describeAuthor(item, write));
+        registry.authors().authorOf(keyWrite.revision()).ifPresent(write -> describeAuthor(item, write));
         return item;
     }
 
@@ -210,7 +213,7 @@ public final class Timeline {
         }
         List<FieldChange> fieldChanges =
                 objectKey.resource().equals(SECRETS) ? SecretRedaction.redactChanges(changes) : changes;
-        fieldChanges.stream().limit(MAX_FIELDS).map(lines::line).forEach(item.putArray("fields")::add);
+        fieldChanges.stream().limit(MAX_FIELDS).map(lines::formatChange).forEach(item.putArray("fields")::add);
         item.put("moreFields", Math.max(0, fieldChanges.size() - MAX_FIELDS));
         if (objectKey.resource().equals(EVENTS)) {
             item.set("event", after.retain(Set.of("type", "reason", "message", "involvedObject")));
@@ -222,9 +225,9 @@ public final class Timeline {
     }
 
     /** A graceful deletion takes two writes, and the first one identifies who requested it. */
-    private static String verb(KeyWrite written, @Nullable ObjectNode before, @Nullable ObjectNode after) {
-        if (written.created() || written.deleted()) {
-            return written.created() ? "created" : "deleted";
+    private static String verb(KeyWrite keyWrite, @Nullable ObjectNode before, @Nullable ObjectNode after) {
+        if (keyWrite.created() || keyWrite.deleted()) {
+            return keyWrite.created() ? "created" : "deleted";
         }
         boolean begins = before != null
                 && after != null
@@ -253,8 +256,8 @@ public final class Timeline {
         return stored.resource().resource() + (group.isEmpty() ? "" : "." + group);
     }
 
-    private static long revision(Query query, String parameter, long fallback) {
-        String text = query.first(parameter);
+    private static long parseRevision(Query query, String parameter, long fallback) {
+        String text = query.firstValue(parameter);
         try {
             return text.isEmpty() ? fallback : Math.max(0, Long.parseLong(text));
         } catch (NumberFormatException e) {

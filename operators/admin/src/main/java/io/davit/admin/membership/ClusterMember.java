@@ -135,7 +135,7 @@ public final class ClusterMember implements AutoCloseable {
                 throw new ClusterException(conflict.get());
             }
             learnerJoin.addLearner(reporter);
-            String name = learnerJoin.name(member.name());
+            String name = learnerJoin.uniqueName(member.name());
             member.withName(name).write(directory.etcdDirectory());
             return commandLine().forJoin(learnerJoin.initialCluster(name));
         }

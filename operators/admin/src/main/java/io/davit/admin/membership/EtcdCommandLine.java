@@ -73,11 +73,11 @@ final class EtcdCommandLine {
         return withInitialCluster("existing", members);
     }
 
-    private List<String> withInitialCluster(String state, String members, String... more) {
+    private List<String> withInitialCluster(String state, String members, String... extraFlags) {
         List<String> line = forRestart();
         line.add("--initial-cluster-state=" + state);
         line.add("--initial-cluster=" + members);
-        line.addAll(List.of(more));
+        line.addAll(List.of(extraFlags));
         return line;
     }
 

@@ -20,7 +20,7 @@ public final class Executables {
      * @param configured the path given by the user; null to search the PATH
      * @throws ClusterException if it is not found; the message explains how to install it
      */
-    public static Path etcd(@Nullable Path configured) {
+    public static Path findEtcd(@Nullable Path configured) {
         if (configured != null) {
             if (!Files.isExecutable(configured) || Files.isDirectory(configured)) {
                 throw new ClusterException("--etcd-program: " + configured + " is not an executable file");

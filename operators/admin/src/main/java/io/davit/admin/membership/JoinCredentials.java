@@ -32,9 +32,9 @@ public record JoinCredentials(URI server, String token, String caHash, String ke
      * @throws ClusterException if a value is malformed; the message never contains secrets
      */
     public static JoinCredentials of(String server, String token, String caHash, String key) {
-        require(TOKEN, token, "--token");
-        require(CA_HASH, caHash, "--discovery-token-ca-cert-hash");
-        require(KEY, key, "the certificate key");
+        requireFormat(TOKEN, token, "--token");
+        requireFormat(CA_HASH, caHash, "--discovery-token-ca-cert-hash");
+        requireFormat(KEY, key, "the certificate key");
         try {
             URI uri = new URI("https://" + server);
             if (uri.getHost() != null
@@ -48,7 +48,7 @@ public record JoinCredentials(URI server, String token, String caHash, String ke
         throw new ClusterException("--join must be a host and a port such as 10.0.0.1:6443, not " + server);
     }
 
-    private static void require(Pattern pattern, String text, String flag) {
+    private static void requireFormat(Pattern pattern, String text, String flag) {
         if (!pattern.matcher(text).matches()) {
             throw new ClusterException(
                     text.isEmpty()

@@ -56,7 +56,7 @@ final class LearnerJoin {
 
     /** Returns why the new member cannot use its peer address, if there is a conflict. */
     Optional<String> peerConflict() {
-        return find().filter(Belonging::hasStarted).flatMap(before -> {
+        return findOwnMember().filter(Belonging::hasStarted).flatMap(before -> {
             if (isRunning.test(before)) {
                 return Optional.of("the address " + peerUrl.getHost() + " belongs to " + before.name()
                         + ": specify this machine's address with --advertise-address");
@@ -74,7 +74,7 @@ final class LearnerJoin {
      * to have lost its data.
      */
     void addLearner(Consumer<String> reporter) {
-        Optional<Belonging> before = find();
+        Optional<Belonging> before = findOwnMember();
         if (before.isPresent()) {
             if (!before.get().hasStarted()) {
                 return;
@@ -113,14 +113,14 @@ final class LearnerJoin {
     }
 
     /** Returns a unique member name based on the preferred one. */
-    String name(String wished) {
+    String uniqueName(String preferredName) {
         Set<String> used = cluster.list().stream()
                 .filter(each -> !each.peer().equals(peerUrl))
                 .map(Belonging::name)
                 .collect(Collectors.toSet());
-        String name = wished;
+        String name = preferredName;
         for (int number = 2; used.contains(name); number++) {
-            name = wished + "-" + number;
+            name = preferredName + "-" + number;
         }
         return name;
     }
@@ -138,7 +138,8 @@ final class LearnerJoin {
 
     /** Promotes the learner to a voting member as soon as it has caught up. */
     void promote(Runnable requireRunning, Consumer<String> reporter) {
-        long id = find().orElseThrow(
+        long id = findOwnMember()
+                .orElseThrow(
                         () -> new ClusterException(
                                 "this server was removed from its cluster before it finished joining: delete its data directory and join again"))
                 .id();
@@ -152,22 +153,23 @@ final class LearnerJoin {
                 () -> "the new member is not catching up with the others");
     }
 
-    private Optional<Belonging> find() {
+    private Optional<Belonging> findOwnMember() {
         return cluster.list().stream()
                 .filter(each -> each.peer().equals(peerUrl))
                 .findFirst();
     }
 
-    private static void await(BooleanSupplier done, Duration timeout, Runnable waiting, Supplier<String> late) {
+    private static void await(
+            BooleanSupplier done, Duration timeout, Runnable onWait, Supplier<String> timeoutMessage) {
         long startTime = System.nanoTime();
         boolean reported = false;
         while (!isDone(done)) {
             long waited = System.nanoTime() - startTime;
             if (waited > timeout.toNanos()) {
-                throw new ClusterException(late.get());
+                throw new ClusterException(timeoutMessage.get());
             }
             if (!reported && waited > Duration.ofSeconds(3).toNanos()) {
-                waiting.run();
+                onWait.run();
                 reported = true;
             }
             try {

@@ -68,7 +68,7 @@ record SharedCredentials(Map<String, String> files, List<URI> etcdEndpoints) {
             apply(
                     api,
                     CORE_API_PATH + "secrets/" + SECRET_NAME,
-                    secret(token, end, StringEncryption.encrypt(secrets.toJson(), key)));
+                    bootstrapTokenSecret(token, end, StringEncryption.encrypt(secrets.toJson(), key)));
         }
         return new JoinCredentials(
                 administrator.server(),
@@ -84,7 +84,7 @@ record SharedCredentials(Map<String, String> files, List<URI> etcdEndpoints) {
         }
     }
 
-    private static ObjectNode secret(String token, String end, String sealed) {
+    private static ObjectNode bootstrapTokenSecret(String token, String expiration, String sealed) {
         ObjectNode secret = object("v1", "Secret", SECRET_NAME).put("type", "bootstrap.kubernetes.io/token");
         ObjectNode data = secret.putObject("data");
         Map.of(
@@ -93,7 +93,7 @@ record SharedCredentials(Map<String, String> files, List<URI> etcdEndpoints) {
                         "token-secret",
                         token,
                         "expiration",
-                        end,
+                        expiration,
                         "usage-bootstrap-authentication",
                         "true",
                         "description",

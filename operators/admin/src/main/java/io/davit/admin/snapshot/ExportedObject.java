@@ -34,7 +34,7 @@ public final class ExportedObject {
     /**
      * @param hide whether to redact Secret values
      */
-    public static ObjectNode of(ObjectName name, ObjectNode stored, boolean hide) {
+    public static ObjectNode export(ObjectName name, ObjectNode stored, boolean hide) {
         ObjectNode plain = stored.deepCopy();
         plain.remove("status");
         if (plain.get("metadata") instanceof ObjectNode metadata) {

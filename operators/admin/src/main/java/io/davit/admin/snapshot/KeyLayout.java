@@ -53,7 +53,7 @@ final class KeyLayout {
     }
 
     /** Returns the object stored under a key, or empty for other data such as IP allocation ranges. */
-    Optional<ObjectName> name(String key) {
+    Optional<ObjectName> parseObjectName(String key) {
         if (!key.startsWith(root)) {
             return Optional.empty();
         }
@@ -61,16 +61,16 @@ final class KeyLayout {
         if (parts.length > 2) {
             String two = parts[0] + "/" + parts[1];
             if (parts[0].indexOf('.') >= 0) {
-                return name(new GroupResource(parts[0], parts[1]), parts, 2);
+                return parseObjectName(new GroupResource(parts[0], parts[1]), parts, 2);
             }
             if (LEGACY_PREFIXES.containsKey(two) && parts.length == 4) {
-                return name(builtInResources.get(LEGACY_PREFIXES.get(two)), parts, 2);
+                return parseObjectName(builtInResources.get(LEGACY_PREFIXES.get(two)), parts, 2);
             }
         }
-        return name(builtInResources.get(LEGACY_PREFIXES.getOrDefault(parts[0], parts[0])), parts, 1);
+        return parseObjectName(builtInResources.get(LEGACY_PREFIXES.getOrDefault(parts[0], parts[0])), parts, 1);
     }
 
-    private static Optional<ObjectName> name(@Nullable GroupResource resource, String[] parts, int from) {
+    private static Optional<ObjectName> parseObjectName(@Nullable GroupResource resource, String[] parts, int from) {
         int left = parts.length - from;
         if (resource == null || left < 1 || left > 2) {
             return Optional.empty();

@@ -45,7 +45,7 @@ final class ResourceLookup {
                     .singular(names.path("singular").asString(""))
                     .shortNames(shortNames)
                     .namespaced(spec.path("scope").asString("").equals("Namespaced"))
-                    .custom(true)
+                    .customResource(true)
                     .build());
         }
         return versions;

@@ -28,7 +28,7 @@ public sealed interface Snapshot extends AutoCloseable permits EtcdFile, Embedde
             }
             return isArchive(path) ? EmbeddedStoreSnapshot.unpack(path) : EtcdFile.open(path);
         } catch (IOException e) {
-            throw new SnapshotException("cannot read " + path + ": " + DataDirectory.describe(e), e);
+            throw new SnapshotException("cannot read " + path + ": " + DataDirectory.describeError(e), e);
         }
     }
 

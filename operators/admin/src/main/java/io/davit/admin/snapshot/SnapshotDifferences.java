@@ -17,9 +17,9 @@ public final class SnapshotDifferences {
     private final StoredObjects after;
     private final ChangeLines lines;
     private final Consumer<String> out;
-    private int added;
-    private int removed;
-    private int changed;
+    private int addedCount;
+    private int removedCount;
+    private int changedCount;
 
     public SnapshotDifferences(StoredObjects before, StoredObjects after, ChangeLines lines, Consumer<String> out) {
         this.before = before;
@@ -33,32 +33,32 @@ public final class SnapshotDifferences {
      * totals.
      */
     public void print(Predicate<ObjectName> filter) {
-        TreeSet<ObjectName> names = new TreeSet<>(before.all().keySet());
-        names.addAll(after.all().keySet());
+        TreeSet<ObjectName> names = new TreeSet<>(before.valuesByName().keySet());
+        names.addAll(after.valuesByName().keySet());
         names.stream().filter(filter).forEach(this::printObject);
-        out.accept(added + " added, " + removed + " removed, " + changed + " changed");
+        out.accept(addedCount + " added, " + removedCount + " removed, " + changedCount + " changed");
     }
 
     /** Prints a line for each changed field of one object, with its values. */
     public void printFields(ObjectName name) {
-        if (before.all().containsKey(name) != after.all().containsKey(name)) {
+        if (before.valuesByName().containsKey(name) != after.valuesByName().containsKey(name)) {
             printObject(name);
             return;
         }
         List<String> fields = lines.between(before.read(name), after.read(name), name.isSecret());
-        out.accept(lines.printable(name.toString()) + (fields.isEmpty() ? ": no field changed" : ""));
+        out.accept(lines.escapeUnprintable(name.toString()) + (fields.isEmpty() ? ": no field changed" : ""));
         fields.forEach(field -> out.accept("  " + field));
     }
 
     private void printObject(ObjectName name) {
-        StoredValue old = before.all().get(name);
-        StoredValue now = after.all().get(name);
+        StoredValue old = before.valuesByName().get(name);
+        StoredValue now = after.valuesByName().get(name);
         if (old == null) {
-            added++;
-            out.accept(lines.printable("+ " + name));
+            addedCount++;
+            out.accept(lines.escapeUnprintable("+ " + name));
         } else if (now == null) {
-            removed++;
-            out.accept(lines.printable("- " + name));
+            removedCount++;
+            out.accept(lines.escapeUnprintable("- " + name));
         } else if (!Arrays.equals(old.bytes().get(), now.bytes().get())) {
             printChange(name);
         }
@@ -68,7 +68,7 @@ public final class SnapshotDifferences {
         String description;
         try {
             ObjectNode old = before.read(name);
-            List<String> fields = lines.fields(old, after.read(name));
+            List<String> fields = lines.changedFields(old, after.read(name));
             if (fields.isEmpty()) {
                 return;
             }
@@ -76,9 +76,9 @@ public final class SnapshotDifferences {
             description = String.join(", ", fields.subList(0, Math.min(MAX_FIELDS, fields.size())))
                     + (more > 0 ? " and " + more + " more" : "");
         } catch (SnapshotException e) {
-            description = lines.printable("(" + e.getMessage() + ")");
+            description = lines.escapeUnprintable("(" + e.getMessage() + ")");
         }
-        changed++;
-        out.accept(lines.printable("~ " + name + ": ") + description);
+        changedCount++;
+        out.accept(lines.escapeUnprintable("~ " + name + ": ") + description);
     }
 }

@@ -20,7 +20,7 @@ public final class StoredObjects {
 
     private final Path path;
     private final List<ResourceDefinition> builtInResources;
-    private final SortedMap<ObjectName, StoredValue> all = new TreeMap<>();
+    private final SortedMap<ObjectName, StoredValue> valuesByName = new TreeMap<>();
     private final List<StoredValue> otherValues = new ArrayList<>();
 
     private StoredObjects(Path path, List<ResourceDefinition> builtInResources) {
@@ -28,7 +28,7 @@ public final class StoredObjects {
         this.builtInResources = builtInResources;
     }
 
-    public static StoredObjects all(Snapshot snapshot, Path path, long revision) {
+    public static StoredObjects loadAll(Snapshot snapshot, Path path, long revision) {
         return of(snapshot, path, key -> true, revision);
     }
 
@@ -48,9 +48,9 @@ public final class StoredObjects {
         List<StoredValue> values = snapshot.values(desired, revision);
         KeyLayout layout = KeyLayout.of(values.stream().map(StoredValue::key).toList(), objects.builtInResources);
         for (StoredValue value : values) {
-            Optional<ObjectName> name = layout.name(value.key());
+            Optional<ObjectName> name = layout.parseObjectName(value.key());
             if (name.isPresent()) {
-                objects.all.put(name.get(), value);
+                objects.valuesByName.put(name.get(), value);
             } else {
                 objects.otherValues.add(value);
             }
@@ -58,8 +58,8 @@ public final class StoredObjects {
         return objects;
     }
 
-    public SortedMap<ObjectName, StoredValue> all() {
-        return all;
+    public SortedMap<ObjectName, StoredValue> valuesByName() {
+        return valuesByName;
     }
 
     /** Returns the values that are not objects, such as IP allocation ranges. */
@@ -72,8 +72,8 @@ public final class StoredObjects {
      *
      * @throws SnapshotException if there is no such resource
      */
-    public GroupResource resource(String requested) {
-        return storageResource(definition(requested));
+    public GroupResource resolveResource(String requested) {
+        return storageResource(resolveDefinition(requested));
     }
 
     /**
@@ -82,8 +82,8 @@ public final class StoredObjects {
      * @param namespace ignored for cluster-scoped resources
      * @throws SnapshotException if there is no such resource
      */
-    public ObjectName name(String resource, String namespace, String name) {
-        ResourceDefinition definition = definition(resource);
+    public ObjectName resolveName(String resource, String namespace, String name) {
+        ResourceDefinition definition = resolveDefinition(resource);
         return new ObjectName(storageResource(definition), definition.namespaced() ? namespace : "", name);
     }
 
@@ -93,7 +93,7 @@ public final class StoredObjects {
      * @throws SnapshotException if the object is missing or cannot be decoded
      */
     public ObjectNode read(ObjectName name) {
-        StoredValue value = all.get(name);
+        StoredValue value = valuesByName.get(name);
         if (value == null) {
             throw new SnapshotException(name + " is not in " + path + otherNamespacesHint(name));
         }
@@ -101,7 +101,7 @@ public final class StoredObjects {
     }
 
     private String otherNamespacesHint(ObjectName name) {
-        String namespaces = all.keySet().stream()
+        String namespaces = valuesByName.keySet().stream()
                 .filter(other ->
                         other.resource().equals(name.resource()) && other.name().equals(name.name()))
                 .map(ObjectName::namespace)
@@ -110,7 +110,7 @@ public final class StoredObjects {
         return namespaces.isEmpty() ? "" : "; an object with that name exists in namespace " + namespaces;
     }
 
-    private ResourceDefinition definition(String requested) {
+    private ResourceDefinition resolveDefinition(String requested) {
         return ResourceLookup.find(requested, builtInResources)
                 .or(() -> ResourceLookup.find(requested, customResources()))
                 .orElseThrow(() -> new SnapshotException(path + " has no resource type \"" + requested + "\""));
@@ -122,7 +122,7 @@ public final class StoredObjects {
      */
     private GroupResource storageResource(ResourceDefinition definition) {
         return builtInResources.stream()
-                .filter(each -> !definition.custom() && each.plural().equals(definition.plural()))
+                .filter(each -> !definition.isCustomResource() && each.plural().equals(definition.plural()))
                 .findFirst()
                 .orElse(definition)
                 .groupResource();
@@ -130,7 +130,7 @@ public final class StoredObjects {
 
     private List<ResourceDefinition> customResources() {
         List<ResourceDefinition> custom = new ArrayList<>();
-        all.forEach((name, value) -> {
+        valuesByName.forEach((name, value) -> {
             if (name.resource().equals(CRDS)) {
                 custom.addAll(ResourceLookup.versionsOf(StorageDecoder.read(name, value)));
             }

@@ -15,15 +15,15 @@ class SkewPolicyTest {
         "1.24.0, 1.26.0, 1.26.0, true", "1.25.0, 1.28.0, 1.28.0, true"
     })
     void kubeletsMayBeOlderButNeverNewer(String kubelet, String oldest, String newest, boolean supported) {
-        assertThat(SkewPolicy.checkNodeAgent(of(kubelet), of(oldest), of(newest))
+        assertThat(SkewPolicy.checkNodeAgent(version(kubelet), version(oldest), version(newest))
                         .isEmpty())
                 .isEqualTo(supported);
     }
 
     @Test
     void controlPlaneComponentsHaveOneVersion() {
-        ComponentVersion older = of("1.35.2");
-        ComponentVersion newer = of("1.36.0");
+        ComponentVersion older = version("1.35.2");
+        ComponentVersion newer = version("1.36.0");
 
         assertThat(SkewPolicy.checkControlPlane(newer, older, newer, true)).isEmpty();
         assertThat(SkewPolicy.checkControlPlane(newer, older, newer, false))
@@ -41,7 +41,8 @@ class SkewPolicyTest {
         "3.6.0, 1.36, true"
     })
     void etcdHasAMinimumVersion(String etcd, String kubernetes, boolean supported) {
-        assertThat(SkewPolicy.checkEtcd(of(etcd), of(kubernetes)).isEmpty()).isEqualTo(supported);
+        assertThat(SkewPolicy.checkEtcd(version(etcd), version(kubernetes)).isEmpty())
+                .isEqualTo(supported);
     }
 
     @ParameterizedTest
@@ -58,11 +59,12 @@ class SkewPolicyTest {
         "docker, 20.10.7, 1.24, false"
     })
     void runtimesHaveAMinimumVersion(String runtime, String version, String kubelet, boolean supported) {
-        assertThat(SkewPolicy.checkRuntime(runtime, of(version), of(kubelet)).isEmpty())
+        assertThat(SkewPolicy.checkRuntime(runtime, version(version), version(kubelet))
+                        .isEmpty())
                 .isEqualTo(supported);
     }
 
-    private static ComponentVersion of(String version) {
+    private static ComponentVersion version(String version) {
         return ComponentVersion.of(version).orElseThrow();
     }
 }

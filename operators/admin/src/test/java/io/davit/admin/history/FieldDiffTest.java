@@ -49,7 +49,7 @@ class FieldDiffTest {
                         "{'type':'Other','metadata':{'annotations':{'a':'2','kubectl.kubernetes.io/last-applied-configuration':'secret'}},"
                                 + "'data':{'p':'bmV3'}}")));
 
-        assertThat(changes.stream().map(change -> FieldPathSegment.text(change.path()) + " " + change.secret()))
+        assertThat(changes.stream().map(change -> FieldPathSegment.format(change.path()) + " " + change.secret()))
                 .containsExactly(
                         ".type false",
                         ".metadata.annotations.a false",
@@ -67,7 +67,7 @@ class FieldDiffTest {
         for (List<FieldChange> changes : List.of(
                 SecretRedaction.redactChanges(FieldDiff.between(without, with)),
                 SecretRedaction.redactChanges(FieldDiff.between(with, without)))) {
-            assertThat(changes.stream().map(change -> FieldPathSegment.text(change.path()) + " " + change.secret()))
+            assertThat(changes.stream().map(change -> FieldPathSegment.format(change.path()) + " " + change.secret()))
                     .containsExactly(
                             ".metadata.annotations[\"kubectl.kubernetes.io/last-applied-configuration\"] true",
                             ".metadata.annotations.b false",
@@ -76,7 +76,7 @@ class FieldDiffTest {
     }
 
     private static String text(FieldChange change) {
-        return FieldPathSegment.text(change.path()) + ": "
+        return FieldPathSegment.format(change.path()) + ": "
                 + (change.before() == null ? "null" : Json.text(change.before())) + " to "
                 + (change.after() == null ? "null" : Json.text(change.after()));
     }

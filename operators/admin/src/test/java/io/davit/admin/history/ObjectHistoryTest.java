@@ -185,7 +185,7 @@ class ObjectHistoryTest {
     }
 
     @Test
-    void customResourcesAreFoundToo() throws Exception {
+    void findsCustomResources() throws Exception {
         write("POST", "/apis/apiextensions.k8s.io/v1/customresourcedefinitions", """
                 {"metadata":{"name":"jars.example.com"},"spec":{"group":"example.com","scope":"Namespaced",\
                 "names":{"plural":"jars","singular":"jar","kind":"Jar","shortNames":["jr"]},"versions":[{"name":"v1","served":true,\

@@ -61,7 +61,7 @@ class TimelineTest {
         assertThat(items.findValuesAsString("user")).containsOnly("kubernetes-admin");
         assertThat(items.at("/0/fields/0").asString()).isEqualTo(".data.key: \"one\" → \"two\"");
         assertThat(new Timeline(server.registry())
-                        .revisions(Query.parse("at=" + revision))
+                        .revisionRange(Query.parse("at=" + revision))
                         .path("time"))
                 .isEqualTo(items.at("/0/time"));
     }
@@ -126,7 +126,7 @@ class TimelineTest {
     }
 
     private static JsonNode changes(String query, Caller caller) {
-        return new Timeline(server.registry()).changes(Query.parse(query), caller);
+        return new Timeline(server.registry()).listChanges(Query.parse(query), caller);
     }
 
     private static List<String> names(String query, Caller caller) {

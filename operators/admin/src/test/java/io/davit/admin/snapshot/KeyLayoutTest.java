@@ -31,13 +31,16 @@ class KeyLayoutTest {
     void mapsAKeyToItsResource(String key, String object) {
         for (String root : List.of("/registry/", "/clusters/one/", "/kubernetes.io/")) {
             KeyLayout layout = KeyLayout.of(List.of(root + "namespaces/default"), KINDS);
-            assertThat(layout.name(root + key).map(ObjectName::toString).orElse(null))
+            assertThat(layout.parseObjectName(root + key)
+                            .map(ObjectName::toString)
+                            .orElse(null))
                     .isEqualTo(object);
         }
     }
 
     @Test
     void ignoresForeignKeys() {
-        assertThat(KeyLayout.of(List.of(), KINDS).name("compact_rev_key")).isEmpty();
+        assertThat(KeyLayout.of(List.of(), KINDS).parseObjectName("compact_rev_key"))
+                .isEmpty();
     }
 }

@@ -49,26 +49,26 @@ final class Assets {
         }
         return Optional.ofNullable(cache.computeIfAbsent(
                 name,
-                unused -> content(name).map(bytes -> new Asset(name, bytes)).orElse(null)));
+                unused -> loadContent(name).map(bytes -> new Asset(name, bytes)).orElse(null)));
     }
 
-    private static Optional<byte[]> content(String name) {
+    private static Optional<byte[]> loadContent(String name) {
         return name.startsWith(LIBRARY_PREFIX)
-                ? library(name.substring(LIBRARY_PREFIX.length()))
-                : read(RESOURCE_ROOT + "page/" + name);
+                ? loadLibrary(name.substring(LIBRARY_PREFIX.length()))
+                : readResource(RESOURCE_ROOT + "page/" + name);
     }
 
-    private static Optional<byte[]> library(String name) {
-        return new String(read(RESOURCE_ROOT + "libraries.lock").orElseThrow(), UTF_8)
+    private static Optional<byte[]> loadLibrary(String name) {
+        return new String(readResource(RESOURCE_ROOT + "libraries.lock").orElseThrow(), UTF_8)
                 .lines()
                 .map(line -> line.split(" "))
                 .filter(words -> words[0].equals(name))
                 .findFirst()
-                .map(words -> rewriteForCsp(verify(words[2], words[1])));
+                .map(words -> rewriteForCsp(readVerified(words[2], words[1])));
     }
 
-    private static byte[] verify(String resource, String checksum) {
-        return read(resource)
+    private static byte[] readVerified(String resource, String checksum) {
+        return readResource(resource)
                 .filter(content -> RandomSecrets.digest(content).equals(checksum))
                 .orElseThrow(() ->
                         new IllegalStateException(resource + " is missing, or its checksum is not in libraries.lock"));
@@ -85,7 +85,7 @@ final class Assets {
                 .getBytes(UTF_8);
     }
 
-    private static Optional<byte[]> read(String resource) {
+    private static Optional<byte[]> readResource(String resource) {
         try (InputStream in = Assets.class.getClassLoader().getResourceAsStream(resource)) {
             return in == null ? Optional.empty() : Optional.of(in.readAllBytes());
         } catch (IOException e) {

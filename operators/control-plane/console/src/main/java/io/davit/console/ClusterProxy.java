@@ -87,17 +87,17 @@ final class ClusterProxy implements AutoCloseable {
             return Responses.reject(visit, Statuses.pathNotFound());
         }
         String url = upstream.server() + visit.target();
-        return attempt(visit, url, token, visit.request().method().equals(HttpMethod.GET))
+        return tryForward(visit, url, token, visit.request().method().equals(HttpMethod.GET))
                 .onErrorResume(failure -> respondUnreachable(visit, failure));
     }
 
-    private Mono<Void> attempt(Visit visit, String url, String token, boolean repeatable) {
+    private Mono<Void> tryForward(Visit visit, String url, String token, boolean retryOnUnauthorized) {
         boolean isSocket = visit.request().requestHeaders().contains(HttpHeaderNames.UPGRADE, "websocket", true);
         return ConsoleRoutes.runBlocking(() ->
                         token.isEmpty() ? upstream.access() : upstream.access().withToken(token))
                 .flatMap(access -> isSocket
                         ? proxyWebSocket(authorizedClient(access), visit, url)
-                        : request(access, visit, url, token, repeatable));
+                        : proxyHttpRequest(access, visit, url, token, retryOnUnauthorized));
     }
 
     private HttpClient authorizedClient(Access access) {
@@ -108,16 +108,17 @@ final class ClusterProxy implements AutoCloseable {
     }
 
     /** Reuses the client, and so its connections, until the client certificate changes. */
-    private synchronized HttpClient clientFor(@Nullable SSLContext now) {
-        if (!Objects.equals(now, tls)) {
-            tls = now;
-            client = now == null ? baseClient : withTls(baseClient, now);
+    private synchronized HttpClient clientFor(@Nullable SSLContext sslContext) {
+        if (!Objects.equals(sslContext, tls)) {
+            tls = sslContext;
+            client = sslContext == null ? baseClient : withTls(baseClient, sslContext);
         }
         return client;
     }
 
-    /** @param repeatable whether to send the request again with refreshed credentials after a 401 response */
-    private Mono<Void> request(Access access, Visit visit, String url, String token, boolean repeatable) {
+    /** @param retryOnUnauthorized whether to send the request again with refreshed credentials after a 401 response */
+    private Mono<Void> proxyHttpRequest(
+            Access access, Visit visit, String url, String token, boolean retryOnUnauthorized) {
         HttpServerRequest request = visit.request();
         HttpClient.RequestSender sender = authorizedClient(access)
                 .headers(headers -> copyHeaders(REQUEST_HEADERS, request.requestHeaders(), headers))
@@ -129,8 +130,8 @@ final class ClusterProxy implements AutoCloseable {
                 .response((response, body) -> {
                     if (response.status().equals(HttpResponseStatus.UNAUTHORIZED)) {
                         access.onUnauthorized().run();
-                        if (repeatable) {
-                            return body.then().then(attempt(visit, url, token, false));
+                        if (retryOnUnauthorized) {
+                            return body.then().then(tryForward(visit, url, token, false));
                         }
                     }
                     copyHeaders(
@@ -154,14 +155,14 @@ final class ClusterProxy implements AutoCloseable {
                         .maxFramePayloadLength(MAX_FRAME_BYTES)
                         .build())
                 .uri("ws" + url.substring("http".length()))
-                .handle((fromCluster, toCluster) -> bridge(visit, protocol, fromCluster, toCluster))
+                .handle((fromCluster, toCluster) -> bridgeWebSockets(visit, protocol, fromCluster, toCluster))
                 .then();
     }
 
     /**
      * Relays WebSocket frames until either side closes. {@code sendWebsocket} alone would complete after the handshake.
      */
-    private static Mono<Void> bridge(
+    private static Mono<Void> bridgeWebSockets(
             Visit visit, String protocol, WebsocketInbound fromCluster, WebsocketOutbound toCluster) {
         Sinks.Empty<Void> closed = Sinks.empty();
         return visit.response()

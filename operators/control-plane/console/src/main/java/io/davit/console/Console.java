@@ -88,7 +88,7 @@ public final class Console implements Frontend, Authenticator {
             return null;
         }
         return routes.sessions()
-                .user(credentials.token())
+                .findUser(credentials.token())
                 .filter(visitor -> visitor.token().isEmpty())
                 .map(visitor -> Identity.of(visitor.caller()))
                 .orElse(null);

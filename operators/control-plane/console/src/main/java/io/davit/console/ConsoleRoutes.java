@@ -68,7 +68,7 @@ final class ConsoleRoutes {
 
     /** Returns a one-time code that signs a browser in as this user. Blocks. */
     String newCode(Visitor visitor) {
-        String code = RandomSecrets.code();
+        String code = RandomSecrets.newCode();
         signInCodes.add(RandomSecrets.normalize(code), Session.of(visitor));
         return code;
     }
@@ -93,7 +93,7 @@ final class ConsoleRoutes {
      * @return the session's user; empty if the session does not exist
      */
     Mono<Visitor> authorize(Visit visit, String secret) {
-        return runBlocking(() -> sessions.user(secret))
+        return runBlocking(() -> sessions.findUser(secret))
                 .flatMap(Mono::justOrEmpty)
                 .doOnNext(user -> visit.request()
                         .requestHeaders()
@@ -125,12 +125,12 @@ final class ConsoleRoutes {
             case "POST login" ->
                 loginRoutes
                         .orElseThrow(Statuses::pathNotFound)
-                        .start(visit, query.flag("silent"))
+                        .start(visit, query.booleanValue("silent"))
                         .flatMap(next -> Responses.sendJson(visit, next));
             case "POST " + LoginRoutes.CALLBACK_PATH ->
                 loginRoutes
                         .orElseThrow(Statuses::pathNotFound)
-                        .complete(visit)
+                        .completeLogin(visit)
                         .flatMap(next -> Responses.sendJson(visit, next));
             case "POST code" -> issueCode(visit);
             default -> {
@@ -203,12 +203,12 @@ final class ConsoleRoutes {
     private Mono<Void> handleQuery(Visit visit, String topic, Query query) {
         return sessionUser(visit)
                 .switchIfEmpty(Mono.error(Statuses::unauthorized))
-                .flatMap(visitor -> runLimited(queryPermits, () -> host.handle(topic, query, visitor)))
+                .flatMap(visitor -> runWithPermit(queryPermits, () -> host.handle(topic, query, visitor)))
                 .flatMap(response -> Responses.sendJson(visit, response));
     }
 
     /** Runs blocking work if a permit is available, and otherwise rejects the request. */
-    static <T> Mono<T> runLimited(Semaphore permits, Callable<T> work) {
+    static <T> Mono<T> runWithPermit(Semaphore permits, Callable<T> work) {
         return runBlocking(() -> {
             if (!permits.tryAcquire()) {
                 throw new ApiException(Reason.TOO_MANY_REQUESTS, "Too many requests, please try again later.");

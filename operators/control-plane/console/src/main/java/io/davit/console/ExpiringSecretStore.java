@@ -49,7 +49,7 @@ final class ExpiringSecretStore {
     }
 
     Optional<StoredSession> find(String secret) {
-        return store.get(key(secret)).flatMap(entry -> {
+        return store.get(storageKey(secret)).flatMap(entry -> {
             JsonNode value = Json.parse(entry.value());
             return encryptor(secret)
                     .decrypt(value.path("session").asString(""), Session.class)
@@ -70,7 +70,8 @@ final class ExpiringSecretStore {
         while (true) {
             Optional<StoredSession> stored = find(secret);
             if (stored.isEmpty()
-                    || store.compareAndSet(key(secret), stored.get().revision(), null) instanceof Outcome.Committed) {
+                    || store.compareAndSet(storageKey(secret), stored.get().revision(), null)
+                            instanceof Outcome.Committed) {
                 return stored.map(StoredSession::session);
             }
         }
@@ -81,7 +82,7 @@ final class ExpiringSecretStore {
                 .put("user", user(session))
                 .put("expiry", expiry.toEpochMilli())
                 .put("session", encryptor(secret).encrypt(session));
-        return store.compareAndSet(key(secret), revision, Json.bytes(value));
+        return store.compareAndSet(storageKey(secret), revision, Json.bytes(value));
     }
 
     /** Deletes all expired secrets, and enough of the user's own to leave space for another. */
@@ -98,7 +99,7 @@ final class ExpiringSecretStore {
         }
     }
 
-    private String key(String secret) {
+    private String storageKey(String secret) {
         return prefix + RandomSecrets.digest(secret);
     }
 

@@ -29,7 +29,7 @@ public interface IdentityProvider {
      * @param pending as returned by {@link #start} for the same browser
      * @param response the query that the provider added to the redirect URI
      */
-    Step complete(String pending, Query response);
+    Step completeLogin(String pending, Query response);
 
     /** Verifies the ID token and returns its user. */
     Caller user(Tokens tokens);

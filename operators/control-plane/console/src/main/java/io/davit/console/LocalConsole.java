@@ -78,7 +78,7 @@ public final class LocalConsole implements AutoCloseable {
             Consumer<String> onNewCode,
             @Nullable IdentityProvider provider) {
         this.onNewCode = onNewCode;
-        String id = port == 0 ? RandomSecrets.token() : Integer.toString(port);
+        String id = port == 0 ? RandomSecrets.newToken() : Integer.toString(port);
         ConsoleStorage storage = new ConsoleStorage(sessions, RandomSecrets.digest(id), Clock.systemUTC());
         this.routes = new ConsoleRoutes(new LoopbackHost(queryHandler), provider, false, CODE_LIFETIME, storage);
         this.clusterProxy = new ClusterProxy(cluster);

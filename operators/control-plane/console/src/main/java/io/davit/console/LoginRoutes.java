@@ -65,21 +65,21 @@ final class LoginRoutes {
     }
 
     Mono<JsonNode> start(Visit visit, boolean silent) {
-        return callProvider(visit, () -> describe(provider.start(consoleUrl(visit) + CALLBACK_PATH, silent)));
+        return callProvider(visit, () -> toJson(provider.start(consoleUrl(visit) + CALLBACK_PATH, silent)));
     }
 
-    Mono<JsonNode> complete(Visit visit) {
+    Mono<JsonNode> completeLogin(Visit visit) {
         HttpHeaders headers = visit.request().requestHeaders();
         return callProvider(visit, () -> {
             String pending = pendingLogins.decrypt(headers.get(PENDING_HEADER, ""));
-            return switch (provider.complete(pending, Query.parse(headers.get(RESPONSE_HEADER)))) {
-                case Redirect retry -> describe(retry);
+            return switch (provider.completeLogin(pending, Query.parse(headers.get(RESPONSE_HEADER)))) {
+                case Redirect retry -> toJson(retry);
                 case Tokens tokens -> startSession(visit, tokens);
             };
         });
     }
 
-    private JsonNode describe(Redirect redirect) {
+    private JsonNode toJson(Redirect redirect) {
         return Json.object()
                 .put("location", redirect.location())
                 .put("pending", pendingLogins.encrypt(redirect.pending()));
@@ -110,6 +110,6 @@ final class LoginRoutes {
                         Reason.CONFLICT,
                         "a client certificate or proxy already authenticates this browser as "
                                 + Json.quote(visitor.caller().name()) + ", which takes precedence")))
-                .switchIfEmpty(ConsoleRoutes.runLimited(callPermits, call));
+                .switchIfEmpty(ConsoleRoutes.runWithPermit(callPermits, call));
     }
 }

@@ -45,7 +45,7 @@ final class PendingLogins {
 
     private JsonEncryptor encryptor() {
         Entry stored = store.get(KEY).orElseGet(() -> {
-            store.compareAndSet(KEY, 0, Json.bytes(Json.object().put("key", RandomSecrets.token())));
+            store.compareAndSet(KEY, 0, Json.bytes(Json.object().put("key", RandomSecrets.newToken())));
             return store.get(KEY).orElseThrow();
         });
         return new JsonEncryptor(Json.parse(stored.value()).path("key").asString());

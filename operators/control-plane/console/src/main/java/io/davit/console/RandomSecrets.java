@@ -19,13 +19,13 @@ final class RandomSecrets {
     private RandomSecrets() {}
 
     /** Returns a random 200-bit token. */
-    static String token() {
-        return random(40);
+    static String newToken() {
+        return randomString(40);
     }
 
     /** Returns a random 80-bit code, grouped for readability. */
-    static String code() {
-        return String.join("-", random(4), random(4), random(4), random(4));
+    static String newCode() {
+        return String.join("-", randomString(4), randomString(4), randomString(4), randomString(4));
     }
 
     /** Normalizes a code as typed by a user. */
@@ -50,7 +50,7 @@ final class RandomSecrets {
         }
     }
 
-    private static String random(int length) {
+    private static String randomString(int length) {
         StringBuilder text = new StringBuilder(length);
         RANDOM.ints(length, 0, ALPHABET.length()).forEach(at -> text.append(ALPHABET.charAt(at)));
         return text.toString();

@@ -28,7 +28,7 @@ final class Responses {
     }
 
     static Mono<Void> reject(Visit visit, ApiException rejection) {
-        return sendJson(visit, rejection.code(), Statuses.of(rejection));
+        return sendJson(visit, rejection.code(), Statuses.fromException(rejection));
     }
 
     static Mono<Void> redirect(Visit visit, String location) {

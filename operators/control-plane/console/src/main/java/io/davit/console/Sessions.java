@@ -51,8 +51,8 @@ final class Sessions {
 
     /** Creates a session, sets its cookie and returns the response with its key. Blocks. */
     ObjectNode create(Visit visit, Session session) {
-        String cookie = RandomSecrets.token();
-        String key = RandomSecrets.token();
+        String cookie = RandomSecrets.newToken();
+        String key = RandomSecrets.newToken();
         store.add(TOKEN_PREFIX + cookie + "." + key, session);
         setCookie(visit, cookie, "");
         LOG.info("signed in to the console user={}", session.visitor().caller().name());
@@ -99,11 +99,11 @@ final class Sessions {
      *
      * @throws io.davit.model.error.ApiException if the session's identity provider is unavailable
      */
-    Optional<Visitor> user(String secret) {
+    Optional<Visitor> findUser(String secret) {
         return store.find(secret)
                 .flatMap(stored -> stored.session().tokens() == null
                         ? Optional.of(stored.session().visitor())
-                        : refresher.flatMap(each -> each.user(secret, stored)));
+                        : refresher.flatMap(each -> each.resolveUser(secret, stored)));
     }
 
     private static String extractProtocol(HttpHeaders headers) {

@@ -48,7 +48,7 @@ final class TokenRefresher {
      *
      * @throws ApiException if the provider is unavailable, which does not end the session
      */
-    Optional<Visitor> user(String secret, StoredSession stored) {
+    Optional<Visitor> resolveUser(String secret, StoredSession stored) {
         try {
             return currentTokens(secret, stored)
                     .map(tokens -> new Visitor(provider.user(tokens), tokens.idToken(), Instant.MAX));

@@ -89,7 +89,7 @@ class ConsoleTest {
     @ValueSource(
             strings = {"none.js", "../libraries.lock", "%2e%2e/ConsoleRoutes.class", "lib/none.js", "views/", "a%00.js"
             })
-    void servesNoOtherFiles(String name) {
+    void returns404ForPathsThatAreNotAssets(String name) {
         assertThat(send(browser, "GET", "/console/" + name).statusCode()).isEqualTo(404);
     }
 
@@ -122,7 +122,7 @@ class ConsoleTest {
     }
 
     @Test
-    void requiresBothSessionCredentials() {
+    void aSessionRequiresBothItsCookieAndItsKeyHeader() {
         String[] session = sessionHeaders(signInWithCode(requestCode()));
 
         assertThat(send(browser, "GET", CONFIG_MAPS_PATH, session[0], session[1])

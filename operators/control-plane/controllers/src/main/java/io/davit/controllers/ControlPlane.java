@@ -171,7 +171,7 @@ public final class ControlPlane implements AutoCloseable {
         return start(
                 config,
                 http.apply(config),
-                accounts::createMissing,
+                accounts::createMissingAccounts,
                 settings(new ControllerTokens(accounts.tokens()), lease),
                 controllers,
                 new OperatorClock(Clock.systemUTC()),
@@ -189,7 +189,7 @@ public final class ControlPlane implements AutoCloseable {
                 config,
                 Connections.httpClientFactory(config),
                 client -> {},
-                settings(ControllerTokens.SHARED, Optional.empty()),
+                settings(ControllerTokens.NONE, Optional.empty()),
                 controllers,
                 clock,
                 Telemetry.none());
@@ -205,8 +205,8 @@ public final class ControlPlane implements AutoCloseable {
             Telemetry telemetry) {
         KubernetesJson json = new KubernetesJson();
         KubernetesClient client = Connections.connect(config, json, transport)
-                .withHttpClientBuilderConsumer(
-                        http -> http.addOrReplaceInterceptor(ApiMetrics.NAME, new ApiMetrics(telemetry.meters())))
+                .withHttpClientBuilderConsumer(http ->
+                        http.addOrReplaceInterceptor(ApiMetrics.METRIC_NAME, new ApiMetrics(telemetry.meters())))
                 .build();
         try {
             before.accept(client);

@@ -65,7 +65,7 @@ public final class ControllerAccounts {
 
     public ControllerAccounts(List<Controller> controllers) {
         controllers.forEach(controller -> accounts.put(
-                controller.name(), account(controller, UUID.randomUUID().toString())));
+                controller.name(), accountFor(controller, UUID.randomUUID().toString())));
     }
 
     /**
@@ -86,7 +86,7 @@ public final class ControllerAccounts {
         }
     }
 
-    private static Account account(Controller controller, String token) {
+    private static Account accountFor(Controller controller, String token) {
         return new Account(ACCOUNT_NAME_OVERRIDES.getOrDefault(controller.name(), controller.name()), token);
     }
 
@@ -95,7 +95,7 @@ public final class ControllerAccounts {
     }
 
     /** Creates the missing service accounts. The tokens work without them, so a rejection does not stop the controllers. */
-    void createMissing(KubernetesClient client) {
+    void createMissingAccounts(KubernetesClient client) {
         List<String> names = accounts.values().stream()
                 .filter(Account::isServiceAccount)
                 .map(Account::name)

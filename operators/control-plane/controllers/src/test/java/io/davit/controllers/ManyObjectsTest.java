@@ -178,7 +178,7 @@ class ManyObjectsTest {
     }
 
     @Test
-    void deletesUnwatchedObjects() {
+    void namespaceDeletionIncludesUnwatchedResourcesSuchAsEvents() {
         Namespace quiet = namespace("quiet");
         Event event = client.resource(new EventBuilder()
                         .withNewMetadata()

@@ -22,7 +22,7 @@ class StartupTest {
             """;
 
     @Test
-    void reportsRejectedObjectsUntilTheyAreAdmitted(RunningDavit davit) {
+    void isNotReadyWhileAQuotaBlocksTheDefaultServiceAccount(RunningDavit davit) {
         davit.client().resource(QUOTA).create();
         davit.client().resource(QUOTA).updateStatus();
 

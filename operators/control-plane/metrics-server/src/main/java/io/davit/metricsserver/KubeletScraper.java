@@ -35,7 +35,7 @@ final class KubeletScraper {
     private record ScrapeResult(Instant time, JsonNode summary) {}
 
     /** Returns the stats summary of each node that responds. */
-    Map<String, JsonNode> of(Collection<String> nodes) {
+    Map<String, JsonNode> statsSummaries(Collection<String> nodes) {
         responses.values().removeIf(response -> isExpired(response));
         Map<String, JsonNode> summaries = new HashMap<>();
         Concurrently.map(

@@ -53,13 +53,13 @@ final class MetricsApi implements HttpHandler {
             try {
                 response = responseFor(exchange);
             } catch (KubernetesClientException e) {
-                response = status(e.getCode() == 0 ? 500 : e.getCode(), "", String.valueOf(e.getMessage()));
+                response = errorStatus(e.getCode() == 0 ? 500 : e.getCode(), "", String.valueOf(e.getMessage()));
             } catch (RuntimeException e) {
                 LOG.warn(
                         "metrics request failed path={}",
                         exchange.getRequestURI().getPath(),
                         e);
-                response = status(500, "InternalError", "Internal error occurred: " + e.getMessage());
+                response = errorStatus(500, "InternalError", "Internal error occurred: " + e.getMessage());
             }
             byte[] body = JSON.writeValueAsBytes(response);
             exchange.getResponseHeaders().set("Content-Type", "application/json");
@@ -72,34 +72,36 @@ final class MetricsApi implements HttpHandler {
         X509Certificate certificate =
                 (X509Certificate) ((HttpsExchange) exchange).getSSLSession().getPeerCertificates()[0];
         if (!authentication.isAllowed(certificate)) {
-            return status(401, "Unauthorized", "Unauthorized");
+            return errorStatus(401, "Unauthorized", "Unauthorized");
         }
         String path = exchange.getRequestURI().getPath();
         if (path.equals(BASE_PATH)) {
             return apiResourceList();
         }
         if (!exchange.getRequestMethod().equals("GET")) {
-            return status(405, "MethodNotAllowed", "the server does not allow this method on the requested resource");
+            return errorStatus(
+                    405, "MethodNotAllowed", "the server does not allow this method on the requested resource");
         }
-        ListOptions options = options(exchange.getRequestURI().getRawQuery());
+        ListOptions options = parseListOptions(exchange.getRequestURI().getRawQuery());
         String[] parts = path.startsWith(BASE_PATH + "/")
                 ? path.substring(BASE_PATH.length() + 1).split("/")
                 : new String[0];
         return switch (parts.length == 0 ? "" : parts[0] + parts.length) {
             case "nodes1" -> nodeMetrics(options);
-            case "nodes2" -> singleItem(nodeMetrics(byName(parts[1])), "nodes", parts[1]);
+            case "nodes2" -> singleItem(nodeMetrics(listOptionsForName(parts[1])), "nodes", parts[1]);
             case "pods1" -> podMetrics("", options);
             case "namespaces3" -> parts[2].equals("pods") ? podMetrics(parts[1], options) : notFound();
             case "namespaces4" ->
                 parts[2].equals("pods")
-                        ? singleItem(podMetrics(parts[1], byName(parts[3])), "pods", parts[1] + "/" + parts[3])
+                        ? singleItem(
+                                podMetrics(parts[1], listOptionsForName(parts[3])), "pods", parts[1] + "/" + parts[3])
                         : notFound();
             default -> notFound();
         };
     }
 
     private static ObjectNode notFound() {
-        return status(404, "NotFound", "the server could not find the requested resource");
+        return errorStatus(404, "NotFound", "the server could not find the requested resource");
     }
 
     private static ObjectNode apiResourceList() {
@@ -123,14 +125,14 @@ final class MetricsApi implements HttpHandler {
                 .add("list");
     }
 
-    private static ListOptions byName(String name) {
+    private static ListOptions listOptionsForName(String name) {
         return new ListOptionsBuilder()
                 .withFieldSelector("metadata.name=" + name)
                 .build();
     }
 
     /** Extracts the selectors from a query, to pass them to the API server when listing nodes and pods. */
-    private static ListOptions options(String query) {
+    private static ListOptions parseListOptions(String query) {
         Map<String, String> parameters = new HashMap<>();
         Stream.of(Objects.requireNonNullElse(query, "").split("&")).forEach(each -> {
             String[] pair = each.split("=", 2);
@@ -144,9 +146,9 @@ final class MetricsApi implements HttpHandler {
 
     private ObjectNode nodeMetrics(ListOptions options) {
         List<Node> nodes = client.nodes().list(options).getItems();
-        Map<String, JsonNode> summaries = kubeletScraper.of(
+        Map<String, JsonNode> summaries = kubeletScraper.statsSummaries(
                 nodes.stream().map(node -> node.getMetadata().getName()).toList());
-        ObjectNode list = list("NodeMetricsList");
+        ObjectNode list = newList("NodeMetricsList");
         for (Node node : nodes) {
             JsonNode of = summaries
                     .getOrDefault(node.getMetadata().getName(), JSON.createObjectNode())
@@ -169,12 +171,13 @@ final class MetricsApi implements HttpHandler {
                         .toList();
         Map<String, JsonNode> measured = new HashMap<>();
         kubeletScraper
-                .of(pods.stream().map(pod -> pod.getSpec().getNodeName()).toList())
+                .statsSummaries(
+                        pods.stream().map(pod -> pod.getSpec().getNodeName()).toList())
                 .values()
                 .forEach(summary -> summary.path("pods")
                         .forEach(pod ->
                                 measured.put(pod.path("podRef").path("uid").asText(), pod)));
-        ObjectNode list = list("PodMetricsList");
+        ObjectNode list = newList("PodMetricsList");
         for (Pod pod : pods) {
             JsonNode of = measured.get(pod.getMetadata().getUid());
             if (of != null && of.path("containers").valueStream().anyMatch(MetricsApi::hasMetrics)) {
@@ -194,48 +197,48 @@ final class MetricsApi implements HttpHandler {
         return list;
     }
 
-    private static boolean hasMetrics(JsonNode of) {
-        return of.path("cpu").has("usageNanoCores") && of.path("memory").has("workingSetBytes");
+    private static boolean hasMetrics(JsonNode object) {
+        return object.path("cpu").has("usageNanoCores") && object.path("memory").has("workingSetBytes");
     }
 
-    private static ObjectNode list(String kind) {
+    private static ObjectNode newList(String kind) {
         ObjectNode list = JSON.createObjectNode().put("kind", kind).put("apiVersion", VERSION);
         list.putObject("metadata");
         list.putArray("items");
         return list;
     }
 
-    private static ObjectNode addItem(ObjectNode list, String kind, ObjectMeta of, JsonNode measured) {
-        JsonNode time = measured.path("cpu").has("time")
-                ? measured.path("cpu").path("time")
-                : measured.path("containers").path(0).path("cpu").path("time");
+    private static ObjectNode addItem(ObjectNode list, String kind, ObjectMeta object, JsonNode stats) {
+        JsonNode time = stats.path("cpu").has("time")
+                ? stats.path("cpu").path("time")
+                : stats.path("containers").path(0).path("cpu").path("time");
         ObjectNode item =
                 ((ArrayNode) list.path("items")).addObject().put("kind", kind).put("apiVersion", VERSION);
-        ObjectNode metadata = item.putObject("metadata").put("name", of.getName());
-        if (of.getNamespace() != null) {
-            metadata.put("namespace", of.getNamespace());
+        ObjectNode metadata = item.putObject("metadata").put("name", object.getName());
+        if (object.getNamespace() != null) {
+            metadata.put("namespace", object.getNamespace());
         }
         metadata.put("creationTimestamp", time.asText());
-        if (of.getLabels() != null && !of.getLabels().isEmpty()) {
-            metadata.set("labels", JSON.valueToTree(of.getLabels()));
+        if (object.getLabels() != null && !object.getLabels().isEmpty()) {
+            metadata.set("labels", JSON.valueToTree(object.getLabels()));
         }
         return item.put("timestamp", time.asText()).put("window", WINDOW);
     }
 
     /** Writes the usage in the units that metrics-server uses. */
-    private static void writeUsage(ObjectNode usage, JsonNode measured) {
-        usage.put("cpu", measured.path("cpu").path("usageNanoCores").asLong() + "n")
-                .put("memory", measured.path("memory").path("workingSetBytes").asLong() / KIBI + "Ki");
+    private static void writeUsage(ObjectNode usage, JsonNode stats) {
+        usage.put("cpu", stats.path("cpu").path("usageNanoCores").asLong() + "n")
+                .put("memory", stats.path("memory").path("workingSetBytes").asLong() / KIBI + "Ki");
     }
 
     /** Returns the only item of a list. */
     private static ObjectNode singleItem(ObjectNode list, String resource, String name) {
         return list.path("items").isEmpty()
-                ? status(404, "NotFound", resource + ".metrics.k8s.io \"" + name + "\" not found")
+                ? errorStatus(404, "NotFound", resource + ".metrics.k8s.io \"" + name + "\" not found")
                 : (ObjectNode) list.path("items").path(0);
     }
 
-    private static ObjectNode status(int code, String reason, String message) {
+    private static ObjectNode errorStatus(int code, String reason, String message) {
         ObjectNode status = JSON.createObjectNode().put("kind", "Status").put("apiVersion", "v1");
         status.putObject("metadata");
         return status.put("status", "Failure")

@@ -27,7 +27,7 @@ record DecisionExecutor(
 
     private static final Duration RETRY_DELAY = Duration.ofMillis(50);
 
-    Result of(Pod pod, Profile profile, Decision decision) {
+    Result execute(Pod pod, Profile profile, Decision decision) {
         return switch (decision) {
             case Decision.Chosen(String node) -> onNodeSelected(pod, profile, node);
             case Decision.Unschedulable(String message) -> {
@@ -55,7 +55,7 @@ record DecisionExecutor(
             nominate(pod, node);
             return Result.done(); // the message is about a claim
         }
-        if (!deviceBinder.write(schedulingLoop.assumedClaimsOf(pod))) {
+        if (!deviceBinder.bindClaims(schedulingLoop.assumedClaimsOf(pod))) {
             schedulingLoop.forgetPod(pod);
             return Result.requeueAfter(RETRY_DELAY);
         }

@@ -87,7 +87,7 @@ public final class Scheduler implements Controller {
                 Profile profile = profiles.get(pod.getSpec().getSchedulerName());
                 return profile == null
                         ? Result.done()
-                        : decisionExecutor.of(pod, profile, schedulingLoop.decide(pod, profile));
+                        : decisionExecutor.execute(pod, profile, schedulingLoop.decide(pod, profile));
             } finally {
                 queue.done(pod);
             }

@@ -86,15 +86,15 @@ final class SchedulingLoop {
             switch (decision) {
                 case Decision.Chosen(String node) -> {
                     if (PodResourceClaims.hasClaims(pod)) {
-                        node(node)
-                                .ifPresent(selected ->
-                                        assumedClaims.assume(demand.uid(), DevicePlan.of(demand, selected, cluster)));
+                        findNode(node)
+                                .ifPresent(selected -> assumedClaims.assume(
+                                        demand.uid(), DevicePlan.allocateAndReserve(demand, selected, cluster)));
                     }
                     schedulerCache.assign(demand, node);
                 }
                 case Decision.Preempting preempting -> schedulerCache.nominate(demand, preempting.node());
-                case Decision.Unschedulable ignored -> schedulerCache.remove(demand.uid());
-                case Decision.Failed ignored -> schedulerCache.remove(demand.uid());
+                case Decision.Unschedulable ignored -> schedulerCache.removePod(demand.uid());
+                case Decision.Failed ignored -> schedulerCache.removePod(demand.uid());
                 case Decision.AwaitingVictims ignored -> {
                     // Its resources stay reserved on that node.
                 }
@@ -113,16 +113,16 @@ final class SchedulingLoop {
             List<PersistentVolumeClaim> claims = VolumeBindingFilter.delayedBindingClaims(PodInfo.of(pod), cluster);
             return claims.isEmpty()
                     ? VolumePlan.EMPTY
-                    : node(node)
-                            .map(each ->
-                                    VolumePlan.forNode(each, claims, VolumePlan.candidates(claims, cluster), cluster))
+                    : findNode(node)
+                            .map(each -> VolumePlan.forNode(
+                                    each, claims, VolumePlan.candidateVolumes(claims, cluster), cluster))
                             .orElse(VolumePlan.EMPTY);
         } finally {
             cycleLock.unlock();
         }
     }
 
-    private Optional<NodeInfo> node(String name) {
+    private Optional<NodeInfo> findNode(String name) {
         return schedulerCache.nodes().stream()
                 .filter(each -> each.name().equals(name))
                 .findFirst();
@@ -140,7 +140,7 @@ final class SchedulingLoop {
 
     /** Returns the ResourceClaims that must be updated before the pod is bound to its selected node. */
     List<ResourceClaim> assumedClaimsOf(Pod pod) {
-        return assumedClaims.of(pod.getMetadata().getUid());
+        return assumedClaims.assumedClaimsOf(pod.getMetadata().getUid());
     }
 
     /** Records that the pod's assumed ResourceClaims have been written. */
@@ -162,11 +162,11 @@ final class SchedulingLoop {
     }
 
     /** Returns the lower-priority pods that are nominated to the node and lose their nomination to this pod. */
-    List<PodInfo> displacedNominations(Pod by, String node) {
-        int priority = PodInfo.of(by).priority();
+    List<PodInfo> displacedNominations(Pod preemptor, String node) {
+        int priority = PodInfo.of(preemptor).priority();
         cycleLock.lock();
         try {
-            return node(node).stream()
+            return findNode(node).stream()
                     .flatMap(each -> each.nominatedPods().stream())
                     .filter(other -> other.priority() < priority)
                     .toList();
@@ -178,7 +178,7 @@ final class SchedulingLoop {
     /** Forgets an assumed pod that was not bound. */
     void forgetPod(Pod pod) {
         assumedClaims.forget(pod.getMetadata().getUid());
-        enqueueChange(() -> schedulerCache.remove(pod.getMetadata().getUid()));
+        enqueueChange(() -> schedulerCache.removePod(pod.getMetadata().getUid()));
     }
 
     private void enqueueChange(Runnable change) {
@@ -217,7 +217,7 @@ final class SchedulingLoop {
         boolean wasOn = before != null && SchedulerCache.consumesResources(before);
         enqueueChange(() -> {
             if (after == null) {
-                schedulerCache.remove(change.object().getMetadata().getUid());
+                schedulerCache.removePod(change.object().getMetadata().getUid());
             } else {
                 schedulerCache.put(after);
             }

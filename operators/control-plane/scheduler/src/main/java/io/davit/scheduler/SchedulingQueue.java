@@ -31,7 +31,7 @@ final class SchedulingQueue {
     private final Map<Key, Attempt> attempts = new HashMap<>();
 
     /** Pods in a scheduling cycle. */
-    private final Map<Key, Pod> inFlight = new HashMap<>();
+    private final Map<Key, Pod> inFlightPods = new HashMap<>();
 
     /** In-flight pods for which the cluster changed during the cycle, so that the decision may be stale. */
     private final Set<Key> changedInFlight = new HashSet<>();
@@ -73,11 +73,11 @@ final class SchedulingQueue {
 
     /** Marks the pod as in flight. Any later cluster change is either seen by the decision or triggers a retry. */
     synchronized void markInFlight(Pod pod) {
-        inFlight.put(Key.of(pod), pod);
+        inFlightPods.put(Key.of(pod), pod);
     }
 
     synchronized void done(Pod pod) {
-        inFlight.remove(Key.of(pod));
+        inFlightPods.remove(Key.of(pod));
         changedInFlight.remove(Key.of(pod));
     }
 
@@ -121,7 +121,7 @@ final class SchedulingQueue {
 
     /** Requeues the pods of a PVC that may now be bound. Only they wait for it, so no backoff applies. */
     void onPvcChange(PersistentVolumeClaim claim) {
-        activateNow(
+        activatePodsUsing(
                 claim,
                 pod -> PvcReference.of(pod).stream()
                         .anyMatch(use -> use.name().equals(claim.getMetadata().getName())));
@@ -134,14 +134,14 @@ final class SchedulingQueue {
 
     /** Requeues pods that wait for devices or for this ResourceClaim to be created. */
     void onResourceClaimChange(ResourceClaim claim) {
-        activateNow(claim, pod -> PodResourceClaims.mayUse(pod, claim));
+        activatePodsUsing(claim, pod -> PodResourceClaims.mayUse(pod, claim));
         onDeviceChange();
     }
 
-    private synchronized void activateNow(HasMetadata claim, Predicate<Pod> uses) {
+    private synchronized void activatePodsUsing(HasMetadata claim, Predicate<Pod> uses) {
         String namespace = claim.getMetadata().getNamespace();
         Predicate<Pod> affected = pod -> namespace.equals(pod.getMetadata().getNamespace()) && uses.test(pod);
-        markChanged(affected);
+        markChangedInFlight(affected);
         attempts.replaceAll((key, last) -> {
             if (!affected.test(last.pod())) {
                 return last;
@@ -152,7 +152,7 @@ final class SchedulingQueue {
     }
 
     private synchronized void requeueMatching(Predicate<Pod> filter) {
-        markChanged(filter);
+        markChangedInFlight(filter);
         attempts.replaceAll((key, last) -> {
             Instant earliest = backoffExpiry(last);
             if (!earliest.isBefore(last.nextAttempt()) || !filter.test(last.pod())) {
@@ -163,8 +163,8 @@ final class SchedulingQueue {
         });
     }
 
-    private void markChanged(Predicate<Pod> filter) {
-        inFlight.forEach((key, pod) -> {
+    private void markChangedInFlight(Predicate<Pod> filter) {
+        inFlightPods.forEach((key, pod) -> {
             if (filter.test(pod)) {
                 changedInFlight.add(key);
             }

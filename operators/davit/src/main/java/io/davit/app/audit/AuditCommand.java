@@ -87,9 +87,9 @@ public final class AuditCommand implements Callable<Integer> {
         PrintWriter out = spec.commandLine().getOut();
         out.print(
                 switch (output) {
-                    case TEXT -> PolicyCommand.printable(audit.lines(all ? Integer.MAX_VALUE : MAX_FINDINGS));
-                    case JSON -> audit.json().toPrettyString() + "\n";
-                    case SARIF -> audit.sarif().toPrettyString() + "\n";
+                    case TEXT -> PolicyCommand.joinAndEscape(audit.toTextLines(all ? Integer.MAX_VALUE : MAX_FINDINGS));
+                    case JSON -> audit.toJson().toPrettyString() + "\n";
+                    case SARIF -> audit.toSarif().toPrettyString() + "\n";
                 });
         out.flush();
         if (!audit.isComplete()) {

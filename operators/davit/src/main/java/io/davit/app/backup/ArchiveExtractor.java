@@ -25,21 +25,21 @@ import org.jspecify.annotations.Nullable;
 final class ArchiveExtractor {
 
     /**
-     * @param written the number of files and links
-     * @param missing the selected paths that are not in the archive
+     * @param writtenCount the number of files and links
+     * @param missingPaths the selected paths that are not in the archive
      */
-    record Result(long written, long skipped, List<String> missing) {}
+    record Result(long writtenCount, long skippedCount, List<String> missingPaths) {}
 
     private final TargetDirectory target;
-    private final Set<String> selected;
-    private final Set<String> missing;
+    private final Set<String> selectedPaths;
+    private final Set<String> missingPaths;
     private final Consumer<String> onSkipped;
 
     /** The selected hard links to files that are not selected, by the name of the file. */
     private final Map<String, List<String>> detachedLinks = new HashMap<>();
 
-    private long written;
-    private long skipped;
+    private long writtenCount;
+    private long skippedCount;
 
     /**
      * @param paths the files and directories to extract; empty for all
@@ -47,10 +47,10 @@ final class ArchiveExtractor {
      */
     ArchiveExtractor(Path directory, List<String> paths, Consumer<String> onSkipped) {
         this.target = new TargetDirectory(directory);
-        this.selected =
+        this.selectedPaths =
                 paths.stream().map(ArchiveExtractor::normalize).collect(Collectors.toCollection(LinkedHashSet::new));
-        this.missing = new LinkedHashSet<>(selected);
-        this.missing.remove("");
+        this.missingPaths = new LinkedHashSet<>(selectedPaths);
+        this.missingPaths.remove("");
         this.onSkipped = onSkipped;
     }
 
@@ -64,12 +64,12 @@ final class ArchiveExtractor {
     /** @param archive opens the archive; called again if a hard link needs content that came before it */
     Result extract(Supplier<InputStream> archive) throws IOException {
         try (TarArchiveInputStream tar = open(archive)) {
-            Set<String> open = new LinkedHashSet<>(selected.isEmpty() ? Set.of("") : selected);
+            Set<String> open = new LinkedHashSet<>(selectedPaths.isEmpty() ? Set.of("") : selectedPaths);
             TarArchiveEntry entry;
             while (!open.isEmpty() && (entry = next(tar)) != null) {
                 String name = normalize(entry.getName());
                 if (isSelected(name)) {
-                    missing.removeIf(path -> VolumeReader.isSameOrAncestor(path, name));
+                    missingPaths.removeIf(path -> VolumeReader.isSameOrAncestor(path, name));
                     extract(entry, name, tar);
                     if (!entry.isDirectory() && !name.isEmpty()) {
                         open.remove(name);
@@ -80,7 +80,7 @@ final class ArchiveExtractor {
         if (!detachedLinks.isEmpty()) {
             extractDetachedLinks(archive);
         }
-        return new Result(written, skipped, List.copyOf(missing));
+        return new Result(writtenCount, skippedCount, List.copyOf(missingPaths));
     }
 
     static TarArchiveInputStream open(Supplier<InputStream> archive) {
@@ -103,7 +103,8 @@ final class ArchiveExtractor {
     }
 
     private boolean isSelected(String name) {
-        return selected.isEmpty() || selected.stream().anyMatch(path -> VolumeReader.isSameOrAncestor(path, name));
+        return selectedPaths.isEmpty()
+                || selectedPaths.stream().anyMatch(path -> VolumeReader.isSameOrAncestor(path, name));
     }
 
     private void extract(TarArchiveEntry entry, String name, InputStream content) throws IOException {
@@ -163,7 +164,7 @@ final class ArchiveExtractor {
 
     private void write(String name, Action action) throws IOException {
         if (attempt(name, action)) {
-            written++;
+            writtenCount++;
         }
     }
 
@@ -176,18 +177,18 @@ final class ArchiveExtractor {
         } catch (InvalidPathException e) {
             skip(name, "its name is not valid in this file system or locale");
         } catch (IOException e) {
-            throw new CommandException("cannot extract %s: %s".formatted(printable(name), e));
+            throw new CommandException("cannot extract %s: %s".formatted(escapeUnprintable(name), e));
         }
         return false;
     }
 
     private void skip(String name, String reason) {
-        skipped++;
-        onSkipped.accept(printable(name + ": " + reason));
+        skippedCount++;
+        onSkipped.accept(escapeUnprintable(name + ": " + reason));
     }
 
     /** An application chooses its file names, which must not control the terminal. */
-    static String printable(String text) {
+    static String escapeUnprintable(String text) {
         return text.replaceAll("\\p{Cc}", "?");
     }
 }

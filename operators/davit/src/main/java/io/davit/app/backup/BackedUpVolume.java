@@ -62,8 +62,8 @@ final class BackedUpVolume implements AutoCloseable {
                                         : volumes.stream()
                                                 .map(DataPath::qualifiedName)
                                                 .collect(Collectors.joining(", ")))));
-        Entry descriptor = entries.get(volume.descriptor());
-        Entry data = entries.getOrDefault(volume.data(), entries.get(volume.tree()));
+        Entry descriptor = entries.get(volume.descriptorPath());
+        Entry data = entries.getOrDefault(volume.dataPath(), entries.get(volume.treePath()));
         if (descriptor == null || data == null) {
             throw new CommandException(
                     "volume %s was backed up as a VolumeSnapshot, so the location does not have its files: restore it into a cluster"
@@ -83,7 +83,7 @@ final class BackedUpVolume implements AutoCloseable {
                     .collect(Collectors.toSet());
             List<String> names = paths.stream()
                     .flatMap(path -> DataPath.parse(path).stream())
-                    .filter(volume -> paths.contains(volume.data()) || paths.contains(volume.tree()))
+                    .filter(volume -> paths.contains(volume.dataPath()) || paths.contains(volume.treePath()))
                     .map(DataPath::qualifiedName)
                     .sorted()
                     .toList();
@@ -96,7 +96,7 @@ final class BackedUpVolume implements AutoCloseable {
     }
 
     long size() {
-        return snapshot == null ? archive.size() : snapshot.bytes();
+        return snapshot == null ? archive.size() : snapshot.totalBytes();
     }
 
     /** Opens a tar archive that has at least these normalized paths, or all if there are none. */

@@ -81,7 +81,7 @@ final class BackupDeleteCommand implements Runnable {
     public void run() {
         Logging.setVerbosity(0);
         PrintWriter out = spec.commandLine().getOut();
-        RunId id = new RunId(RunOption.series(backup), name);
+        RunId id = new RunId(RunOption.seriesName(backup), name);
         try (Repository repository = location.open()) {
             if (!confirmed) {
                 confirm(check(repository, id));
@@ -117,7 +117,7 @@ final class BackupDeleteCommand implements Runnable {
         if (cascade == null
                 && candidate
                         .run()
-                        .filter(run -> !Capture.snapshots(run).isEmpty())
+                        .filter(run -> !Capture.snapshotContentNames(run).isEmpty())
                         .isPresent()) {
             throw new CommandException(
                     "run %s has volume snapshots: add --cascade to delete them, or --cascade=false to leave them"
@@ -141,7 +141,7 @@ final class BackupDeleteCommand implements Runnable {
         if (console == null || !console.isTerminal()) {
             throw new CommandException("cannot ask for confirmation without a terminal: add --yes");
         }
-        candidate.run().ifPresent(run -> console.printf("%s", RunTable.of(List.of(run))));
+        candidate.run().ifPresent(run -> console.printf("%s", RunTable.render(List.of(run))));
         String response =
                 console.readLine("Permanently delete %s of cluster %s? [y/N] ", candidate.id(), candidate.cluster());
         if (response == null || !List.of("y", "yes").contains(response.strip().toLowerCase(Locale.ROOT))) {
@@ -156,7 +156,7 @@ final class BackupDeleteCommand implements Runnable {
             Optional<String> uid = api.get(Namespace.class, null, "kube-system")
                     .map(namespace -> namespace.getMetadata().getUid());
             if (run.cluster().isPresent()
-                    && !run.cluster().map(ClusterIdentity::uid).equals(uid)) {
+                    && !run.cluster().map(ClusterIdentity::kubeSystemUid).equals(uid)) {
                 throw new CommandException(
                         "this cluster did not write run %s: select its cluster with --context, or use --cascade=false"
                                 .formatted(run.id()));

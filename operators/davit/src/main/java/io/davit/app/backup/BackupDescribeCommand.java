@@ -46,7 +46,7 @@ final class BackupDescribeCommand implements Runnable {
                     + found.verification()
                             .map(each -> (each.passed() ? "yes, " : "no, ") + each.time() + ": " + each.message())
                             .orElse("not verified"));
-            List<String> warnings = RunWarnings.of(found);
+            List<String> warnings = RunWarnings.read(found);
             if (!warnings.isEmpty()) {
                 out.println("Warnings:");
                 RunReporter.warningLines(warnings, RunWarnings.count(found)).forEach(line -> out.println("  " + line));
@@ -63,7 +63,8 @@ final class BackupDescribeCommand implements Runnable {
             }
             out.println("Contents:");
             try (RunReader reader = repository.read(found.id())) {
-                RunSummary.of(reader).forEach((description, count) -> out.printf("  %-50s %,9d%n", description, count));
+                RunSummary.summarize(reader)
+                        .forEach((description, count) -> out.printf("  %-50s %,9d%n", description, count));
             }
             out.flush();
         }

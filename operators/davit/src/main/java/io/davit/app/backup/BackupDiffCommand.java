@@ -50,7 +50,7 @@ final class BackupDiffCommand implements Runnable {
         Logging.setVerbosity(0);
         PrintWriter out = spec.commandLine().getOut();
         try (Repository repository = location.open()) {
-            List<Run> runs = RunOption.of(repository, backup);
+            List<Run> runs = RunOption.listRuns(repository, backup);
             if (from == null && runs.size() == 1) {
                 throw new CommandException("nothing to compare: there is only one run");
             }

@@ -63,7 +63,7 @@ final class BackupFilesCommand implements Callable<Integer> {
                         if (selected.isEmpty()
                                 || selected.stream()
                                         .anyMatch(path -> VolumeReader.isSameOrAncestor(path, file.path()))) {
-                            out.println(line(file));
+                            out.println(formatLine(file));
                         }
                     });
                     files.corruptFiles().forEach((path, cause) -> failures.add(name + "/" + path + ": " + cause));
@@ -74,19 +74,19 @@ final class BackupFilesCommand implements Callable<Integer> {
         }
         missing.forEach(path -> failures.add(path + ": not found"));
         PrintWriter err = spec.commandLine().getErr();
-        failures.forEach(failure -> err.println("Failed " + ArchiveExtractor.printable(failure)));
+        failures.forEach(failure -> err.println("Failed " + ArchiveExtractor.escapeUnprintable(failure)));
         err.flush();
         return failures.isEmpty() ? ExitCode.OK : ExitCode.SOFTWARE;
     }
 
-    private static String line(BackedUpVolume.ListedFile file) {
+    private static String formatLine(BackedUpVolume.ListedFile file) {
         return "%04o %11s %13d %s %s%s"
                 .formatted(
                         file.mode(),
                         file.uid() + ":" + file.gid(),
                         file.size(),
                         file.modified().truncatedTo(ChronoUnit.SECONDS),
-                        file.path().isEmpty() ? "." : ArchiveExtractor.printable(file.path()),
+                        file.path().isEmpty() ? "." : ArchiveExtractor.escapeUnprintable(file.path()),
                         file.directory() ? "/" : "");
     }
 }

@@ -40,10 +40,10 @@ final class BackupListCommand implements Callable<Integer> {
         PrintWriter out = spec.commandLine().getOut();
         PrintWriter err = spec.commandLine().getErr();
         try (Repository repository = location.open()) {
-            List<Run> runs = backup == null ? repository.readableRuns() : RunOption.of(repository, backup);
-            out.print(RunTable.of(runs));
+            List<Run> runs = backup == null ? repository.readableRuns() : RunOption.listRuns(repository, backup);
+            out.print(RunTable.render(runs));
             out.flush();
-            List<RepositoryException> problems = repository.problems();
+            List<RepositoryException> problems = repository.findCorruption();
             problems.forEach(problem -> err.println("davit backup list: " + problem.getMessage()));
             err.flush();
             return problems.isEmpty() ? ExitCode.OK : ExitCode.SOFTWARE;

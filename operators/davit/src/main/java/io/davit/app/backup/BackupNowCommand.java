@@ -58,7 +58,7 @@ final class BackupNowCommand implements Callable<Integer> {
             if (!api.get(API_PATH + location + "/backups/" + name).isOk()) {
                 throw new CommandException(notFoundMessage(api, location));
             }
-            String run = name + "-" + TimeSuffix.of(Instant.now());
+            String run = name + "-" + TimeSuffix.format(Instant.now());
             String path = API_PATH + location + "/backupruns/" + run;
             RawApiClient.ApiResponse created = api.apply(path, run(run));
             if (created.code() >= 300) {

@@ -159,7 +159,7 @@ final class BackupRestoreCommand implements Callable<Integer> {
                 }
                 out.printf("Wrote %,d files into %s%n", RunExporter.write(selected, targetDirectory), targetDirectory);
                 if (found.isPartial()) {
-                    out.println("Warning: the backup is " + MissingResources.summary(MissingResources.of(found)));
+                    out.println("Warning: the backup is " + MissingResources.summary(MissingResources.read(found)));
                 }
                 return ExitCode.OK;
             }
@@ -218,23 +218,26 @@ final class BackupRestoreCommand implements Callable<Integer> {
                 bar.clear();
                 for (Map.Entry<String, String> damaged : source.corruptFiles().entrySet()) {
                     discarded += extractor.discard(damaged.getKey()) ? 1 : 0;
-                    out.println("Failed " + ArchiveExtractor.printable(damaged.getKey() + ": " + damaged.getValue()));
+                    out.println("Failed "
+                            + ArchiveExtractor.escapeUnprintable(damaged.getKey() + ": " + damaged.getValue()));
                 }
             }
         }
         source.warnings().forEach(warning -> out.println("Warning: in the backup, " + warning));
-        result.missing().forEach(path -> out.println("Failed %s: not found in volume %s".formatted(path, volume)));
+        result.missingPaths().forEach(path -> out.println("Failed %s: not found in volume %s".formatted(path, volume)));
         out.printf(
                 "Wrote %,d files into %s%s%n",
-                result.written() - discarded, directory, result.skipped() == 0 ? "" : ", skipped " + result.skipped());
+                result.writtenCount() - discarded,
+                directory,
+                result.skippedCount() == 0 ? "" : ", skipped " + result.skippedCount());
         boolean hasNamedFiles = !paths.isEmpty()
                 && paths.stream().allMatch(path -> Files.isRegularFile(Path.of(directory.toString(), path)));
         if (!hasNamedFiles && source.isTruncated()) {
             out.println("Failed %s: its archive is truncated, so files may be missing".formatted(volume));
             return ExitCode.SOFTWARE;
         }
-        boolean onlySkipped = result.written() == 0 && result.skipped() > 0;
-        return result.missing().isEmpty() && source.corruptFiles().isEmpty() && !onlySkipped
+        boolean onlySkipped = result.writtenCount() == 0 && result.skippedCount() > 0;
+        return result.missingPaths().isEmpty() && source.corruptFiles().isEmpty() && !onlySkipped
                 ? ExitCode.OK
                 : ExitCode.SOFTWARE;
     }

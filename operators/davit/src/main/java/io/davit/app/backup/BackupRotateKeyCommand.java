@@ -55,6 +55,6 @@ final class BackupRotateKeyCommand implements Runnable {
         if (!Files.isReadable(file)) {
             throw new CommandException("cannot read the new key in " + file);
         }
-        return keyFile == null ? RepositoryOption.password(file) : RepositoryOption.key(file);
+        return keyFile == null ? RepositoryOption.readPasswordKey(file) : RepositoryOption.key(file);
     }
 }

@@ -46,13 +46,13 @@ final class BackupVerifyCommand implements Callable<Integer> {
                     + (verification.passed() ? " passed verification: " : " failed verification: ")
                     + verification.message());
             out.flush();
-            save(repository, found, verification);
+            saveVerification(repository, found, verification);
             return verification.passed() ? ExitCode.OK : ExitCode.SOFTWARE;
         }
     }
 
     /** Read-only credentials are enough to verify a run. */
-    private void save(Repository repository, Run run, Verification verification) {
+    private void saveVerification(Repository repository, Run run, Verification verification) {
         try {
             repository.recordVerification(run.id(), verification);
         } catch (RepositoryException e) {

@@ -75,9 +75,9 @@ final class ObjectStoreOptions {
         String[] url = location.split("://", 2);
         try {
             return switch (url[0]) {
-                case "s3" -> s3(segments(url[1], 1, "bucket: use s3://BUCKET/PREFIX"));
-                case "azure" -> azure(segments(url[1], 2, "container: use azure://ACCOUNT/CONTAINER/PREFIX"));
-                case "gs" -> gcs(segments(url[1], 1, "bucket: use gs://BUCKET/PREFIX"));
+                case "s3" -> openS3(splitPath(url[1], 1, "bucket: use s3://BUCKET/PREFIX"));
+                case "azure" -> openAzure(splitPath(url[1], 2, "container: use azure://ACCOUNT/CONTAINER/PREFIX"));
+                case "gs" -> openGcs(splitPath(url[1], 1, "bucket: use gs://BUCKET/PREFIX"));
                 default ->
                     throw new CommandException(
                             "--location must be a directory, or begin with s3://, azure:// or gs://");
@@ -88,7 +88,7 @@ final class ObjectStoreOptions {
     }
 
     /** Splits a path into the required names and the prefix, which may be empty. */
-    private static String[] segments(String path, int required, String missing) {
+    private static String[] splitPath(String path, int required, String missing) {
         String[] segments = path.split("/", required + 1);
         if (segments.length < required || segments[required - 1].isEmpty()) {
             throw new CommandException("--location has no " + missing);
@@ -96,7 +96,7 @@ final class ObjectStoreOptions {
         return segments.length > required ? segments : (path + "/").split("/", required + 1);
     }
 
-    private BlobStore s3(String[] path) {
+    private BlobStore openS3(String[] path) {
         AwsSettings settings = AwsSettings.of(profile);
         return new S3BlobStore(
                 new S3Bucket(
@@ -105,13 +105,13 @@ final class ObjectStoreOptions {
                         Optional.ofNullable(endpoint),
                         region == null ? settings.region() : region,
                         Optional.empty(),
-                        certificates().or(() -> settings.caBundle().map(ObjectStoreOptions::read)),
+                        caCertificates().or(() -> settings.caBundle().map(ObjectStoreOptions::readCaBundle)),
                         Optional.ofNullable(profile),
                         Optional.ofNullable(pathStyle)),
                 new S3Upload(null, serverSideEncryption, kmsKeyId));
     }
 
-    private BlobStore azure(String[] path) {
+    private BlobStore openAzure(String[] path) {
         rejectS3Options();
         return new AzureBlobStore(new AzureContainer(
                 path[0],
@@ -119,13 +119,13 @@ final class ObjectStoreOptions {
                 path[2],
                 Optional.ofNullable(endpoint),
                 AzureCredentials.of(System.getenv()).orElseGet(AzureCredentials.AzureCli::new),
-                certificates()));
+                caCertificates()));
     }
 
-    private BlobStore gcs(String[] path) {
+    private BlobStore openGcs(String[] path) {
         rejectS3Options();
         return new GcsBlobStore(new GcsBucket(
-                path[0], path[1], Optional.ofNullable(endpoint), GcsCredentials.of(System.getenv()), certificates()));
+                path[0], path[1], Optional.ofNullable(endpoint), GcsCredentials.of(System.getenv()), caCertificates()));
     }
 
     private void rejectS3Options() {
@@ -139,11 +139,11 @@ final class ObjectStoreOptions {
         }
     }
 
-    private Optional<String> certificates() {
-        return Optional.ofNullable(caBundle).map(ObjectStoreOptions::read);
+    private Optional<String> caCertificates() {
+        return Optional.ofNullable(caBundle).map(ObjectStoreOptions::readCaBundle);
     }
 
-    private static String read(Path certificates) {
+    private static String readCaBundle(Path certificates) {
         return TextFiles.read("the CA bundle", certificates);
     }
 }

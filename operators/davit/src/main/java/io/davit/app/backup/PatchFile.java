@@ -34,12 +34,12 @@ final class PatchFile {
         }
         List<RestorePatch> patches = new ArrayList<>();
         for (JsonNode item : documents.getFirst().root()) {
-            patches.add(patch("%s: patches[%d]".formatted(file, patches.size()), item));
+            patches.add(parsePatch("%s: patches[%d]".formatted(file, patches.size()), item));
         }
         return patches;
     }
 
-    private static RestorePatch patch(String position, JsonNode item) {
+    private static RestorePatch parsePatch(String position, JsonNode item) {
         if (!item.path("target").isObject() || !item.path("patch").isString()) {
             throw new CommandException(position + " needs a target, which is a map, and a patch, which is a string");
         }

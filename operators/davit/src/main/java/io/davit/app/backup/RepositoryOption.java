@@ -52,7 +52,7 @@ public final class RepositoryOption {
     KeyEncryptionKey key() {
         if (kms == null) {
             return passwordFile != null
-                    ? password(passwordFile)
+                    ? readPasswordKey(passwordFile)
                     : key(keyFile == null ? BackupFlags.DEFAULT_KEY : keyFile);
         }
         if (keyFile != null || passwordFile != null) {
@@ -72,7 +72,7 @@ public final class RepositoryOption {
         return new FileBlobStore(directory);
     }
 
-    static KeyEncryptionKey password(Path file) {
+    static KeyEncryptionKey readPasswordKey(Path file) {
         try {
             return KeyEncryptionKey.ofPassword(
                     TextFiles.read("the password file", file).strip());
@@ -84,13 +84,13 @@ public final class RepositoryOption {
     static KeyEncryptionKey key(Path file) {
         try {
             byte[] bytes = Files.readAllBytes(file);
-            return KeyEncryptionKey.of(bytes.length == KeyEncryptionKey.LENGTH ? bytes : decode(file));
+            return KeyEncryptionKey.of(bytes.length == KeyEncryptionKey.LENGTH ? bytes : readKeyFile(file));
         } catch (IOException e) {
             throw new CommandException("cannot read the key in " + file + ": specify the key file with --key-file", e);
         }
     }
 
-    private static byte[] decode(Path file) {
+    private static byte[] readKeyFile(Path file) {
         try {
             byte[] key = Base64.getMimeDecoder()
                     .decode(TextFiles.read("the key file", file).strip());

@@ -32,8 +32,8 @@ final class RunOption {
     private CommandSpec command;
 
     /** Returns all runs of the Backup, newest first. */
-    static List<Run> of(Repository repository, String backup) {
-        String series = series(backup);
+    static List<Run> listRuns(Repository repository, String backup) {
+        String series = seriesName(backup);
         List<Run> runs = repository.readableRuns(series);
         if (runs.isEmpty()) {
             throw new CommandException("no runs of %s found in this location: see davit backup list".formatted(series));
@@ -41,7 +41,7 @@ final class RunOption {
         return runs;
     }
 
-    static String series(String backup) {
+    static String seriesName(String backup) {
         return backup.contains("/") ? backup : "default/" + backup;
     }
 
@@ -54,10 +54,10 @@ final class RunOption {
     }
 
     Run find(Repository repository) {
-        String series = series(backup);
+        String series = seriesName(backup);
         String name = run;
         if (name != null) {
-            return repository.run(new RunId(series, name)).orElseGet(() -> find(of(repository, backup), name));
+            return repository.run(new RunId(series, name)).orElseGet(() -> find(listRuns(repository, backup), name));
         }
         PrintWriter err = command.commandLine().getErr();
         Optional<Run> verified = repository.newestVerified(series, warning -> err.println("Warning: " + warning));
@@ -65,6 +65,7 @@ final class RunOption {
         return verified.orElseThrow(() ->
                 new CommandException("%s has no verified run: specify a run by name, such as %s"
                         .formatted(
-                                series, of(repository, backup).getFirst().id().name())));
+                                series,
+                                listRuns(repository, backup).getFirst().id().name())));
     }
 }

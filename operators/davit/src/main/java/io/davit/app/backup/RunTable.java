@@ -15,9 +15,9 @@ public final class RunTable {
 
     private RunTable() {}
 
-    static String of(List<Run> runs) {
+    static String render(List<Run> runs) {
         List<List<String>> rows = new ArrayList<>(List.of(HEADER));
-        runs.forEach(run -> rows.add(row(run)));
+        runs.forEach(run -> rows.add(toRow(run)));
         return format(rows, runs);
     }
 
@@ -35,7 +35,7 @@ public final class RunTable {
         return TextTable.format(extended);
     }
 
-    private static List<String> row(Run run) {
+    private static List<String> toRow(Run run) {
         return List.of(
                 run.id().series(),
                 run.id().name(),
@@ -43,11 +43,11 @@ public final class RunTable {
                 Long.toString(run.entryCount()),
                 TextTable.formatSize(run.bytes()),
                 TextTable.formatSize(run.storedBytes()),
-                run.verification().map(RunTable::result).orElse("not verified")
+                run.verification().map(RunTable::formatVerification).orElse("not verified")
                         + (run.isPartial() ? " (partial)" : ""));
     }
 
-    private static String result(Verification verification) {
+    private static String formatVerification(Verification verification) {
         return verification.passed() ? "yes" : "no";
     }
 }

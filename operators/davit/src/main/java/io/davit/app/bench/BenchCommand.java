@@ -91,7 +91,8 @@ public final class BenchCommand implements Callable<Integer> {
 
     private static final int STARTS = 9;
 
-    private final String prefix = "/davit-bench-" + Long.toString(System.currentTimeMillis(), Character.MAX_RADIX);
+    private final String etcdKeyPrefix =
+            "/davit-bench-" + Long.toString(System.currentTimeMillis(), Character.MAX_RADIX);
 
     @Option(
             names = "--short",
@@ -199,7 +200,8 @@ public final class BenchCommand implements Callable<Integer> {
         if (etcd == null) {
             return benchmark.get();
         }
-        EtcdOptions keys = new EtcdOptions(new EtcdClientFlags().toOptions(etcd).servers(), null, null, null, prefix);
+        EtcdOptions keys =
+                new EtcdOptions(new EtcdClientFlags().toOptions(etcd).servers(), null, null, null, etcdKeyPrefix);
         EtcdStore.open(keys).close(); // fail early; an open client would be sent every change
         try {
             return benchmark.get();
@@ -276,7 +278,7 @@ public final class BenchCommand implements Callable<Integer> {
                 shortRun ? SHORT_CRDS : CRDS,
                 Duration.ofSeconds(shortRun ? 2 : 10),
                 shortRun ? 1 : 5,
-                etcd == null ? List.of() : List.of("--etcd-servers", etcd, "--etcd-prefix", prefix),
+                etcd == null ? List.of() : List.of("--etcd-servers", etcd, "--etcd-prefix", etcdKeyPrefix),
                 peer.read());
     }
 

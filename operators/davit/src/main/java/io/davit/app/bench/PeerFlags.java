@@ -67,7 +67,7 @@ final class PeerFlags {
             throw new ParameterException(
                     spec.commandLine(), "--peer needs --token, or --client-certificate and --client-key");
         }
-        return new BenchOptions.Peer(url(peer), new ClientCredentials(token, credential(), null), pids);
+        return new BenchOptions.Peer(parseUrl(peer), new ClientCredentials(token, credential(), null), pids);
     }
 
     /** The load generator has its own HTTP client. */
@@ -82,7 +82,7 @@ final class PeerFlags {
         }
     }
 
-    private URI url(String text) {
+    private URI parseUrl(String text) {
         try {
             return URI.create(text);
         } catch (IllegalArgumentException e) {

@@ -47,7 +47,7 @@ public final class KubeconfigOption {
 
     public ClientConfig clientConfig(Map<String, String> environment) {
         return Kubeconfigs.forUser(
-                files(environment, DefaultPaths.DATA_DIRECTORY),
+                resolveFiles(environment, DefaultPaths.DATA_DIRECTORY),
                 context,
                 Objects.requireNonNullElse(impersonatedUser, ""),
                 Clock.systemUTC());
@@ -56,7 +56,7 @@ public final class KubeconfigOption {
     /** For commands that obtain their own credentials. */
     public ClientConfig clientConfigWithoutCredentials() {
         return Kubeconfigs.withoutCredentials(
-                files(System.getenv(), DefaultPaths.DATA_DIRECTORY),
+                resolveFiles(System.getenv(), DefaultPaths.DATA_DIRECTORY),
                 context,
                 Objects.requireNonNullElse(impersonatedUser, ""));
     }
@@ -74,7 +74,7 @@ public final class KubeconfigOption {
      * Returns the specified file, else those of {@code KUBECONFIG}, else the one written by {@code davit up}, else
      * kubectl's. A data directory without a readable kubeconfig is an error, not a reason to use another cluster.
      */
-    List<Path> files(Map<String, String> environment, Path data) {
+    List<Path> resolveFiles(Map<String, String> environment, Path data) {
         if (file != null) {
             return List.of(file);
         }

@@ -12,7 +12,7 @@ public final class Yaml {
 
     private Yaml() {}
 
-    public static String of(ObjectNode object) {
+    public static String serialize(ObjectNode object) {
         return new String(
                 ResponseSerializer.serialize(object, new NegotiatedFormat(Encoding.YAML, Transform.NONE, true)),
                 StandardCharsets.UTF_8);

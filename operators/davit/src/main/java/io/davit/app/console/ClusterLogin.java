@@ -30,8 +30,8 @@ record ClusterLogin(IdentityProvider provider, OidcSettings settings, ClientConf
     }
 
     @Override
-    public Step complete(String pending, Query response) {
-        Step step = provider.complete(pending, response);
+    public Step completeLogin(String pending, Query response) {
+        Step step = provider.completeLogin(pending, response);
         if (step instanceof Tokens tokens) {
             try {
                 requireAccepted(tokens);

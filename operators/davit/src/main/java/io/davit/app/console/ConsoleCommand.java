@@ -66,7 +66,7 @@ public final class ConsoleCommand implements Callable<Integer> {
     /** Takes no credentials from the kubeconfig. Each user reaches its cluster with their own ID token. */
     private int serveWithLogin() throws InterruptedException {
         ClientConfig cluster = kubeconfig.clientConfigWithoutCredentials();
-        IdentityProvider provider = login.provider(cluster);
+        IdentityProvider provider = login.identityProvider(cluster);
         QueryHandler explanations = (topic, query, user) ->
                 new ConsoleExplanations(cluster.withToken(user.token()), null).handle(topic, query);
         try (LocalConsole console =

@@ -65,13 +65,14 @@ public record ConsoleExplanations(
         }
         try (RawApiClient api = new RawApiClient(clientConfig)) {
             return topic.equals("policies")
-                    ? scanPolicies(api, query.flag("readyMade"))
+                    ? scanPolicies(api, query.booleanValue("readyMade"))
                     : Json.object()
                             .put(
                                     "text",
                                     explain(api, topic, query)
                                             .orElseThrow(() -> new ApiException(
-                                                    Reason.NOT_FOUND, Json.quote(query.first("name")) + " not found")));
+                                                    Reason.NOT_FOUND,
+                                                    Json.quote(query.firstValue("name")) + " not found")));
         } catch (RuntimeException e) {
             boolean expected = CommandException.hasUserMessage(e)
                     || e instanceof KubernetesClientException
@@ -84,22 +85,34 @@ public record ConsoleExplanations(
         ObjectSource cluster = ObjectSource.of(api::download);
         return switch (topic) {
             case "pod" ->
-                Diagnosis.ofPod(
-                        withNamespacedEvents(api, query), api::download, name(query, "namespace"), name(query, "name"));
-            case "node" -> Diagnosis.ofNode(cluster, name(query, "name"));
+                Diagnosis.diagnosePod(
+                        withNamespacedEvents(api, query),
+                        api::download,
+                        requireNameParameter(query, "namespace"),
+                        requireNameParameter(query, "name"));
+            case "node" -> Diagnosis.diagnoseNode(cluster, requireNameParameter(query, "name"));
             case "claim" ->
-                Diagnosis.ofClaim(withNamespacedEvents(api, query), name(query, "namespace"), name(query, "name"));
+                Diagnosis.diagnosePvc(
+                        withNamespacedEvents(api, query),
+                        requireNameParameter(query, "namespace"),
+                        requireNameParameter(query, "name"));
             case "schedule" ->
-                SchedulingExplanation.of(name(query, "namespace"), name(query, "name"), configuration(), api::download);
-            case "autoscaler" -> explainHpa(name(query, "namespace"), name(query, "name"));
-            case "davit-autoscaler" -> explainAutoscaler(name(query, "namespace"), name(query, "name"));
+                SchedulingExplanation.explain(
+                        requireNameParameter(query, "namespace"),
+                        requireNameParameter(query, "name"),
+                        schedulerConfiguration(),
+                        api::download);
+            case "autoscaler" ->
+                explainHpa(requireNameParameter(query, "namespace"), requireNameParameter(query, "name"));
+            case "davit-autoscaler" ->
+                explainAutoscaler(requireNameParameter(query, "namespace"), requireNameParameter(query, "name"));
             case "connection" ->
                 Optional.of(Connections.read(cluster)
                         .trace(
-                                query.first("from"),
-                                query.first("to"),
-                                name(query, "namespace"),
-                                query.first("protocol"))
+                                query.firstValue("from"),
+                                query.firstValue("to"),
+                                requireNameParameter(query, "namespace"),
+                                query.firstValue("protocol"))
                         .toString());
             default -> throw Statuses.pathNotFound();
         };
@@ -111,20 +124,20 @@ public record ConsoleExplanations(
      */
     private static ObjectSource withNamespacedEvents(RawApiClient api, Query query) {
         Kind<Event> events = Kind.of(Event.class);
-        String eventsPath = events.path(name(query, "namespace"));
+        String eventsPath = events.path(requireNameParameter(query, "namespace"));
         return ObjectSource.of(path -> api.download(path.equals(events.path(null)) ? eventsPath : path));
     }
 
     /** Returns a validated name parameter, which is safe to use in a URL path. */
-    private static String name(Query query, String parameter) {
-        String name = query.first(parameter);
+    private static String requireNameParameter(Query query, String parameter) {
+        String name = query.firstValue(parameter);
         if (!NAME.matcher(name).matches()) {
             throw ApiException.badRequest(parameter + " must be a DNS name, not " + Json.quote(name));
         }
         return name;
     }
 
-    private SchedulerConfiguration configuration() {
+    private SchedulerConfiguration schedulerConfiguration() {
         return schedulerConfigFile == null
                 ? SchedulerConfiguration.defaults(Scheduler.DEFAULT_SCHEDULER_NAME)
                 : SchedulerFile.read(schedulerConfigFile);
@@ -174,8 +187,12 @@ public record ConsoleExplanations(
 
     private static List<Manifest> installedPolicies(ClusterReader cluster) {
         List<Manifest> all = new ArrayList<>();
-        addAll(cluster, "validatingadmissionpolicies", PolicyObjects.VALIDATING, all);
-        addAll(cluster, "validatingadmissionpolicybindings", PolicyObjects.VALIDATING + PolicyObjects.BINDING, all);
+        addAll(cluster, "validatingadmissionpolicies", PolicyObjects.VALIDATING_KIND, all);
+        addAll(
+                cluster,
+                "validatingadmissionpolicybindings",
+                PolicyObjects.VALIDATING_KIND + PolicyObjects.BINDING,
+                all);
         return all;
     }
 

@@ -16,10 +16,10 @@ final class KubeconfigUpstream implements Upstream {
 
     KubeconfigUpstream(ClientConfig config) {
         this.config = config;
-        this.tls = tls(config);
+        this.tls = createSslContext(config);
     }
 
-    private static @Nullable SSLContext tls(ClientConfig config) {
+    private static @Nullable SSLContext createSslContext(ClientConfig config) {
         if (!config.server().getScheme().equals("https")) {
             return null;
         }
@@ -42,7 +42,7 @@ final class KubeconfigUpstream implements Upstream {
     public synchronized Access access() {
         ClientConfig now = config.refreshed();
         if (!Objects.equals(now.credential(), config.credential())) {
-            tls = tls(now);
+            tls = createSslContext(now);
         }
         config = now;
         return new Access(tls, now.headers(), now::onUnauthorized);

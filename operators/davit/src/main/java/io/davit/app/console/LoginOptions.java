@@ -65,7 +65,7 @@ final class LoginOptions {
     }
 
     /** Checks the options and that the issuer responds. */
-    IdentityProvider provider(ClientConfig cluster) {
+    IdentityProvider identityProvider(ClientConfig cluster) {
         if (issuer.isEmpty() || clientId.isEmpty()) {
             throw new CommandException("OpenID Connect login requires both --oidc-issuer-url and --oidc-client-id");
         }
@@ -80,11 +80,11 @@ final class LoginOptions {
                 OidcClientValues.readSecret("--oidc-client-secret-file", clientSecretFile),
                 OidcClientValues.validateScopes("--oidc-scopes", scopes),
                 logout);
-        List<TrustedIssuer> issuers = List.of(discover());
+        List<TrustedIssuer> issuers = List.of(discoverIssuer());
         return new ClusterLogin(new OidcProvider(settings, () -> issuers, Clock.systemUTC()), settings, cluster);
     }
 
-    private TrustedIssuer discover() {
+    private TrustedIssuer discoverIssuer() {
         String caData = caFile == null ? "" : TextFiles.read("--oidc-ca-file", caFile);
         try {
             TrustedIssuer trusted = TrustedIssuer.of(issuer, clientId, caData, Clock.systemUTC());

@@ -19,7 +19,7 @@ public final class UserNamespaces {
     private UserNamespaces() {}
 
     /** Returns the names of the first namespaces in which the user may list pods. */
-    public static JsonNode of(Caller user, Registry registry) {
+    public static JsonNode list(Caller user, Registry registry) {
         StoredResource namespaces = registry.catalog().require(NAMESPACES).stored();
         ArrayNode names = Json.array();
         namespaces.cache().list(namespaces.prefix()).objects().stream()

@@ -50,9 +50,9 @@ public final class CertsCommand implements Runnable {
             @Option(names = "--data", paramLabel = "DIR", description = "The data directory (default: .davit).")
                     @Nullable
                     Path data) {
-        CertificateDirectory certificates = open(data);
+        CertificateDirectory certificates = openPkiDirectory(data);
         print(ROW_FORMAT.formatted("NAME", "OWNER", "VALID UNTIL", "LEFT"));
-        certificates.names().forEach(name -> print(row(name, certificates.certificate(name))));
+        certificates.names().forEach(name -> print(formatRow(name, certificates.certificate(name))));
     }
 
     @Command(
@@ -77,7 +77,7 @@ public final class CertsCommand implements Runnable {
                     Path data) {
         List<String> desired = names == null || names.isEmpty() ? List.of("apiserver", "admin") : names;
         desired.forEach(name -> requireKnownName(name, CertificateDirectory.NAMES));
-        CertificateDirectory certificates = open(data);
+        CertificateDirectory certificates = openPkiDirectory(data);
         desired.forEach(name -> requireKnownName(name, certificates.names()));
         print(ROW_FORMAT.formatted("NAME", "OWNER", "VALID UNTIL", "LEFT"));
         for (String name : desired) {
@@ -85,7 +85,7 @@ public final class CertsCommand implements Runnable {
                 certificates.renewAccountKey();
                 print(ROW_FORMAT.formatted(name, "service account tokens", "the next rotation", ""));
             } else {
-                print(row(name, certificates.renew(name)));
+                print(formatRow(name, certificates.renew(name)));
             }
         }
         print("A running server reloads them within a minute and rewrites the admin kubeconfig.");
@@ -117,18 +117,18 @@ public final class CertsCommand implements Runnable {
             @Option(names = "--data", paramLabel = "DIR", description = "The data directory (default: .davit).")
                     @Nullable
                     Path data) {
-        CertificateDirectory certificates = open(data);
+        CertificateDirectory certificates = openPkiDirectory(data);
         certificates.makeForEtcd(HostNames.ofThisMachine().and(HostNames.of(hosts == null ? List.of() : hosts)));
         list(data);
     }
 
-    private static CertificateDirectory open(@Nullable Path data) {
+    private static CertificateDirectory openPkiDirectory(@Nullable Path data) {
         Logging.setVerbosity(0);
         return CertificateDirectory.open(
                 (data == null ? DefaultPaths.DATA_DIRECTORY : data).resolve("pki"), Clock.systemUTC());
     }
 
-    private static String row(String name, X509Certificate certificate) {
+    private static String formatRow(String name, X509Certificate certificate) {
         Instant end = certificate.getNotAfter().toInstant();
         long days = Duration.between(Instant.now(), end).toDays();
         return String.format(

@@ -24,14 +24,14 @@ record RoleGrant(String kind, String name, @Nullable String namespace) {
             return new RoleGrant("ClusterRole", name, namespace);
         }
         if (namespace == null) {
-            throw new CommandException("ClusterRole \"" + name + "\" not found on " + address(server)
+            throw new CommandException("ClusterRole \"" + name + "\" not found on " + serverUrl(server)
                     + ": see kubectl get clusterroles; for a Role, specify --namespace");
         }
         if (exists(server, namespacePath(namespace) + "roles/" + escape(name))) {
             return new RoleGrant("Role", name, namespace);
         }
         throw new CommandException("there is neither a ClusterRole \"" + name
-                + "\" nor a Role with that name in namespace \"" + namespace + "\" on " + address(server));
+                + "\" nor a Role with that name in namespace \"" + namespace + "\" on " + serverUrl(server));
     }
 
     void grantTo(RawApiClient server, String user) {
@@ -69,12 +69,12 @@ record RoleGrant(String kind, String name, @Nullable String namespace) {
     private static boolean exists(RawApiClient server, String path) {
         RawApiClient.ApiResponse response = server.get(path);
         if (!response.isOk() && response.code() != 404) {
-            throw new CommandException("cannot look up the role on " + address(server) + ": " + response.message());
+            throw new CommandException("cannot look up the role on " + serverUrl(server) + ": " + response.message());
         }
         return response.isOk();
     }
 
-    private static String address(RawApiClient server) {
+    private static String serverUrl(RawApiClient server) {
         return server.server().toString();
     }
 

@@ -60,16 +60,16 @@ public record Binaries(
                 directory.resolve("kube-apiserver"),
                 helpScript("Davit in place of kube-apiserver")
                         + warmServerScript(directory, "kube-apiserver")
-                        + exec(apiServer));
+                        + execLine(apiServer));
         write(
                 directory.resolve("etcd"),
-                helpScript("Davit's stand-in for etcd") + warmServerScript(directory, "etcd") + exec(etcd));
+                helpScript("Davit's stand-in for etcd") + warmServerScript(directory, "etcd") + execLine(etcd));
         write(directory.resolve(".connect"), CONNECT_SCRIPT);
         write(
                 directory.resolve("kubectl"),
                 kubectl == null
                         ? "echo 'kubectl is not installed: install it, and run davit envtest again' >&2\nexit 127\n"
-                        : exec(List.of(kubectl.toString())));
+                        : execLine(List.of(kubectl.toString())));
         Path ofFabric8 = Files.createDirectories(directory.resolve("k8s")).resolve(version + "-" + platform());
         if (Files.notExists(ofFabric8, LinkOption.NOFOLLOW_LINKS)) {
             Files.createSymbolicLink(ofFabric8, Path.of(".."));
@@ -102,10 +102,10 @@ public record Binaries(
     private static String warmServerScript(Path directory, String name) {
         String file = quote(directory.resolve(WarmServer.ADDRESS_FILE).toString());
         return "[ ! -f " + file + " ] || "
-                + exec(List.of("bash", directory.resolve(".connect").toString(), name));
+                + execLine(List.of("bash", directory.resolve(".connect").toString(), name));
     }
 
-    private static String exec(List<String> command) {
+    private static String execLine(List<String> command) {
         return command.stream().map(Binaries::quote).collect(Collectors.joining(" ", "exec ", " \"$@\"\n"));
     }
 

@@ -82,7 +82,7 @@ public final class EnvtestCommand implements Callable<Integer> {
             throw new CommandException(
                     e.getFile() + " already exists and was not written by Davit: choose another directory", e);
         } catch (IOException e) {
-            throw new CommandException("cannot write to " + directory + ": " + DataDirectory.describe(e), e);
+            throw new CommandException("cannot write to " + directory + ": " + DataDirectory.describeError(e), e);
         }
         PrintWriter out = spec.commandLine().getOut();
         String quoted = "'" + target.toString().replace("'", "'\\''") + "'";

@@ -34,7 +34,7 @@ public final class EtcdStub {
 
     /** Like {@link #main}, but serves until the result is closed. */
     public static AutoCloseable start(String... flags) throws IOException {
-        ServerSocket server = new ServerSocket(port(flags), 0, InetAddress.getLoopbackAddress());
+        ServerSocket server = new ServerSocket(parsePort(flags), 0, InetAddress.getLoopbackAddress());
         Thread.ofPlatform().name("etcd").start(() -> serve(server));
         return server;
     }
@@ -49,7 +49,7 @@ public final class EtcdStub {
         }
     }
 
-    private static int port(String... flags) {
+    private static int parsePort(String... flags) {
         for (int i = 0; i < flags.length; i++) {
             int equals = flags[i].indexOf('=');
             String name = equals < 0 ? flags[i] : flags[i].substring(0, equals);

@@ -46,15 +46,15 @@ final class EtcdListCommand implements Runnable {
                 long revision = SnapshotMetadata.of(run).revision();
                 RecoveryPoints.Range range = points.computeIfAbsent(
                                 run.id().series(), series -> new RecoveryPoints(repository, series))
-                        .range(run);
+                        .restorableRange(run);
                 range.damage()
                         .ifPresent(damage -> warnings.add("Warning: %s %s: %s"
                                 .formatted(
-                                        EtcdSnapshotOption.schedule(run),
+                                        EtcdSnapshotOption.scheduleName(run),
                                         run.id().name(),
                                         damage)));
                 rows.add(List.of(
-                        EtcdSnapshotOption.schedule(run),
+                        EtcdSnapshotOption.scheduleName(run),
                         run.id().name(),
                         run.started().truncatedTo(ChronoUnit.SECONDS).toString(),
                         Long.toString(revision),

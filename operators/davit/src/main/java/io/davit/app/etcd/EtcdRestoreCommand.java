@@ -110,7 +110,7 @@ final class EtcdRestoreCommand implements Runnable {
         }
         Instant instant = targetTime();
         try (Repository repository = location.open()) {
-            RecoveryPoint point = snapshotOption.find(repository, toRevision, instant);
+            RecoveryPoint point = snapshotOption.findRecoveryPoint(repository, toRevision, instant);
             Run run = point.run();
             if (SnapshotMetadata.of(run).isFromEmbeddedStore()) {
                 restoreStore(repository, run);
@@ -126,14 +126,14 @@ final class EtcdRestoreCommand implements Runnable {
             out.printf(
                     "Restored revision %d from %s %s into %s%n",
                     restored.revision(),
-                    EtcdSnapshotOption.schedule(run),
+                    EtcdSnapshotOption.scheduleName(run),
                     run.id().name(),
                     directory);
             out.printf("The cluster continues from revision %d%n", restored.bumpedRevision());
             if (cluster.peers().size() > 1) {
                 out.printf(
                         "Restore the other members to the same point: %s %s --to-revision %d%n",
-                        EtcdSnapshotOption.schedule(run), run.id().name(), restored.revision());
+                        EtcdSnapshotOption.scheduleName(run), run.id().name(), restored.revision());
             }
             out.flush();
         } catch (IOException e) {
@@ -173,7 +173,7 @@ final class EtcdRestoreCommand implements Runnable {
                 out.printf(
                         "Restored revision %d from %s %s into %s%n",
                         restored.revision(),
-                        EtcdSnapshotOption.schedule(run),
+                        EtcdSnapshotOption.scheduleName(run),
                         run.id().name(),
                         directory);
                 if (restored.replaced() != null) {

@@ -45,33 +45,34 @@ final class EtcdSnapshotOption {
     }
 
     /** Returns the schedule's name as given on the command line. */
-    static String schedule(Run run) {
+    static String scheduleName(Run run) {
         return SnapshotSeries.displayName(run.id().series());
     }
 
     /** Returns the state to restore: up to a revision or a time, or else the latest. */
-    RecoveryPoint find(Repository repository, @Nullable Long revision, @Nullable Instant time) throws IOException {
-        return new RecoveryPoints(repository, series(repository))
+    RecoveryPoint findRecoveryPoint(Repository repository, @Nullable Long revision, @Nullable Instant time)
+            throws IOException {
+        return new RecoveryPoints(repository, resolveSeries(repository))
                 .find(new RecoveryTarget(snapshot, revision, time), Instant.now());
     }
 
-    private String series(Repository repository) {
+    private String resolveSeries(Repository repository) {
         List<Run> runs = listSnapshots(repository);
         Set<String> names =
-                runs.stream().map(EtcdSnapshotOption::schedule).collect(Collectors.toCollection(TreeSet::new));
+                runs.stream().map(EtcdSnapshotOption::scheduleName).collect(Collectors.toCollection(TreeSet::new));
         if (schedule == null && names.size() > 1) {
             throw new CommandException(
                     "the location has snapshots of several schedules: specify one of " + String.join(", ", names));
         }
         String desired = schedule == null || schedule.contains("/") ? schedule : "default/" + schedule;
         return runs.stream()
-                .filter(run -> desired == null || schedule(run).equals(desired))
+                .filter(run -> desired == null || scheduleName(run).equals(desired))
                 .findFirst()
                 .map(run -> run.id().series())
                 .orElseThrow(() -> new CommandException("no snapshots of %s found in this location: %s"
                         .formatted(
                                 desired == null ? "etcd" : desired,
-                                repository.problems().stream()
+                                repository.findCorruption().stream()
                                         .findFirst()
                                         .map(RepositoryException::getMessage)
                                         .orElse("see davit etcd list"))));

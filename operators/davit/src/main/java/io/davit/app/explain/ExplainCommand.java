@@ -51,7 +51,7 @@ public final class ExplainCommand implements Runnable {
             @Parameters(paramLabel = "POD", description = "The pod's name.") String name,
             @Mixin NamespaceOption namespace,
             @Mixin KubeconfigOption kubeconfig) {
-        diagnose("pod", name, namespace, kubeconfig, Diagnosis::ofPod);
+        diagnose("pod", name, namespace, kubeconfig, Diagnosis::diagnosePod);
     }
 
     @Command(
@@ -66,7 +66,7 @@ public final class ExplainCommand implements Runnable {
                 name,
                 new NamespaceOption(),
                 kubeconfig,
-                (cluster, _, _, node) -> Diagnosis.ofNode(cluster, node));
+                (cluster, _, _, node) -> Diagnosis.diagnoseNode(cluster, node));
     }
 
     @Command(
@@ -82,7 +82,7 @@ public final class ExplainCommand implements Runnable {
                 name,
                 namespace,
                 kubeconfig,
-                (cluster, _, location, claim) -> Diagnosis.ofClaim(cluster, location, claim));
+                (cluster, _, location, claim) -> Diagnosis.diagnosePvc(cluster, location, claim));
     }
 
     private interface Explainer {
@@ -128,7 +128,7 @@ public final class ExplainCommand implements Runnable {
         String location = namespace.resolve(clientConfig);
         PrintWriter out = spec.commandLine().getOut();
         try (RawApiClient api = new RawApiClient(clientConfig)) {
-            out.print(SchedulingExplanation.of(location, name, schedulers, api::download)
+            out.print(SchedulingExplanation.explain(location, name, schedulers, api::download)
                     .orElseThrow(() -> new CommandException(
                             "pod \"%s\" not found in namespace %s: specify another namespace with -n, or see kubectl get pods -A"
                                     .formatted(name, location))));

@@ -26,28 +26,28 @@ public final class GroupedUsage implements IModelTransformer {
     }
 
     /** Makes the command's usage help list all of its options. */
-    static void expand(CommandSpec command) {
+    static void showAllOptions(CommandSpec command) {
         if (command.modelTransformer() instanceof GroupedUsage) {
             command.usageMessage().sectionMap().put(UsageMessageSpec.SECTION_KEY_OPTION_LIST, GroupedUsage::allOptions);
         }
     }
 
     private static String commonOptions(Help help) {
-        return options(help, Optional.empty())
+        return formatOptions(help, Optional.empty())
                 + "%nRun \"davit help %s\" for all options."
                         .formatted(help.commandSpec().name())
                 + System.lineSeparator();
     }
 
     private static String allOptions(Help help) {
-        StringBuilder text = new StringBuilder(options(help, Optional.empty()));
+        StringBuilder text = new StringBuilder(formatOptions(help, Optional.empty()));
         for (Heading heading : Heading.values()) {
-            text.append("%n%s:%n".formatted(heading.title())).append(options(help, Optional.of(heading)));
+            text.append("%n%s:%n".formatted(heading.title())).append(formatOptions(help, Optional.of(heading)));
         }
         return text.toString();
     }
 
-    private static String options(Help help, Optional<Heading> heading) {
+    private static String formatOptions(Help help, Optional<Heading> heading) {
         List<OptionSpec> options = help.commandSpec().options().stream()
                 .filter(option -> !option.hidden() && heading(option).equals(heading))
                 .toList();

@@ -28,7 +28,7 @@ public final class HelpCommand implements Runnable {
             }
             command = subcommand;
         }
-        GroupedUsage.expand(command.getCommandSpec());
+        GroupedUsage.showAllOptions(command.getCommandSpec());
         command.usage(spec.commandLine().getOut());
     }
 }

@@ -29,7 +29,7 @@ public final class Suggestions {
             Stream<String> options = command.options().stream()
                     .filter(option -> !option.hidden())
                     .flatMap(option -> Stream.of(option.names()));
-            return message + similar(argument.replaceFirst("=.*", ""), options);
+            return message + suggestSimilar(argument.replaceFirst("=.*", ""), options);
         }
         return command.subcommands().isEmpty() ? message : unknownCommand(command, argument);
     }
@@ -38,10 +38,10 @@ public final class Suggestions {
         Stream<String> commands = parent.subcommands().entrySet().stream()
                 .filter(each -> !each.getValue().getCommandSpec().usageMessage().hidden())
                 .map(Map.Entry::getKey);
-        return "unknown command \"" + name + "\"" + similar(name, commands);
+        return "unknown command \"" + name + "\"" + suggestSimilar(name, commands);
     }
 
-    private static String similar(String typed, Stream<String> names) {
+    private static String suggestSimilar(String typed, Stream<String> names) {
         int maxDistance = Math.min(MAX_DISTANCE, typed.replace("-", "").length() / 2);
         List<String> closest = names.filter(
                         name -> name.startsWith(typed) || EditDistance.distance(typed, name) <= maxDistance)

@@ -134,7 +134,10 @@ public final class HpaCommand implements Runnable {
                     ? replay.compare(autoscaler, parsed, load)
                     : replay.compare((HorizontalPodAutoscaler) object, parsed, load);
         });
-        print(output.equals("svg") ? comparison.svg() : comparison.text() + "\n" + comparison.summary() + "\n");
+        print(
+                output.equals("svg")
+                        ? comparison.toSvg()
+                        : comparison.toAsciiChart() + "\n" + comparison.summary() + "\n");
     }
 
     private <T> T withTarget(TargetOptions target, BiFunction<ClusterClient, HasMetadata, T> use) {
@@ -152,7 +155,7 @@ public final class HpaCommand implements Runnable {
                 throw new ParameterException(
                         spec.commandLine(), "NAME must be a name, hpa/NAME or autoscaler/NAME, not " + target.name);
         };
-        Kind<?> kind = find(clientConfig, kinds, namespace, name);
+        Kind<?> kind = findKind(clientConfig, kinds, namespace, name);
         try (OperatorClient client = new OperatorClient(clientConfig)) {
             return use.apply(
                     client.api(), client.api().get(kind.type(), namespace, name).orElseThrow());
@@ -162,7 +165,7 @@ public final class HpaCommand implements Runnable {
     }
 
     /** Returns the first of the kinds that has an object with this name. */
-    private Kind<?> find(ClientConfig clientConfig, List<Kind<?>> kinds, String namespace, String name) {
+    private Kind<?> findKind(ClientConfig clientConfig, List<Kind<?>> kinds, String namespace, String name) {
         try (RawApiClient plain = new RawApiClient(clientConfig)) {
             List<Kind<?>> found = kinds.stream()
                     .filter(kind -> plain.get(kind.path(namespace, name)).isOk())

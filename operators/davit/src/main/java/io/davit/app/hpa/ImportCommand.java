@@ -152,7 +152,7 @@ final class ImportCommand implements Callable<Integer> {
             commands.addAll(conversion.commands());
             endpoints.addAll(conversion.endpoints());
             if (conversion.autoscaler() != null) {
-                out.print("---\n" + Yaml.of(JsonMapper.shared().valueToTree(conversion.autoscaler())));
+                out.print("---\n" + Yaml.serialize(JsonMapper.shared().valueToTree(conversion.autoscaler())));
                 out.flush();
                 converted++;
             }

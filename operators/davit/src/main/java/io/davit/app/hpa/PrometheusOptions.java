@@ -74,8 +74,8 @@ final class PrometheusOptions {
         } catch (IllegalArgumentException e) {
             throw new ParameterException(spec.commandLine(), "--prometheus " + e.getMessage());
         }
-        Instant end = to == null ? now : time(spec, "--to", to, now);
-        Instant start = from == null ? end.minus(Duration.ofDays(7)) : time(spec, "--from", from, now);
+        Instant end = to == null ? now : parseTime(spec, "--to", to, now);
+        Instant start = from == null ? end.minus(Duration.ofDays(7)) : parseTime(spec, "--from", from, now);
         try {
             return new PrometheusLoad(
                     new Prometheus(url, TIMEOUT, null, tokenFile, caFile, headers), start, end, queries);
@@ -84,7 +84,7 @@ final class PrometheusOptions {
         }
     }
 
-    private static Instant time(CommandSpec spec, String option, String text, Instant now) {
+    private static Instant parseTime(CommandSpec spec, String option, String text, Instant now) {
         if (!text.contains("-")) {
             return now.minus(DurationFlag.parseWithDays(spec, option, text, Duration.ZERO));
         }

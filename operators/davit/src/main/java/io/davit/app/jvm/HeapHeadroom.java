@@ -24,16 +24,16 @@ final class HeapHeadroom {
     private static final int REGION_SIZE = 1 << 20;
 
     private final HotSpotDiagnosticMXBean jvm;
-    private final int min;
-    private final int max;
+    private final int minFreePercent;
+    private final int maxFreePercent;
 
     /** The last heap size that had enough free space. */
     private long lastSufficientSize;
 
     HeapHeadroom(HotSpotDiagnosticMXBean jvm) {
         this.jvm = jvm;
-        this.min = Integer.parseInt(jvm.getVMOption(MIN_FREE_OPTION).getValue());
-        this.max = Integer.parseInt(jvm.getVMOption(MAX_FREE_OPTION).getValue());
+        this.minFreePercent = Integer.parseInt(jvm.getVMOption(MIN_FREE_OPTION).getValue());
+        this.maxFreePercent = Integer.parseInt(jvm.getVMOption(MAX_FREE_OPTION).getValue());
     }
 
     /**
@@ -45,14 +45,14 @@ final class HeapHeadroom {
 
     /** Restores the settings for light load. */
     void restoreDefaults() {
-        setFreeRatios(currentMinFreePercent(), max);
+        setFreeRatios(currentMinFreePercent(), maxFreePercent);
     }
 
     void adjustForLoad() {
         Runtime runtime = Runtime.getRuntime();
         long size = runtime.totalMemory();
         int percent = (int) (100L * MIN_FREE_BYTES / (size - runtime.freeMemory() + MIN_FREE_BYTES));
-        setFreeRatios(Math.max(currentMinFreePercent(), percent), Math.max(max, percent));
+        setFreeRatios(Math.max(currentMinFreePercent(), percent), Math.max(maxFreePercent, percent));
         if (size < MIN_FREE_BYTES + MIN_FREE_BYTES / 4 && runtime.maxMemory() > 4L * MIN_FREE_BYTES) {
             grow();
         }
@@ -68,7 +68,7 @@ final class HeapHeadroom {
         if (100 * runtime.freeMemory() >= AMPLE_FREE_PERCENT * size) {
             lastSufficientSize = size;
         }
-        return size == lastSufficientSize ? Math.min(TIGHT_FREE_PERCENT, min) : min;
+        return size == lastSufficientSize ? Math.min(TIGHT_FREE_PERCENT, minFreePercent) : minFreePercent;
     }
 
     /**

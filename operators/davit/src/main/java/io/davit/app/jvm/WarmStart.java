@@ -63,11 +63,11 @@ public final class WarmStart {
         return Keyring.inMemory(HostNames.ofApiServer("10.0.0.1"), Clock.systemUTC());
     }
 
-    private static double measureOnce(Supplier<Keyring> keys, boolean defines)
+    private static double measureOnce(Supplier<Keyring> keys, boolean createsCrd)
             throws IOException, InterruptedException {
         long startTime = System.nanoTime();
         Keyring keyring = keys.get();
-        Credential user = defines ? keyring.client("rehearsal", List.of(Keyring.ADMINISTRATORS)) : null;
+        Credential user = createsCrd ? keyring.client("rehearsal", List.of(Keyring.ADMINISTRATORS)) : null;
         try (Store store = MemoryStore.create();
                 DavitServer server = DavitServer.start(DavitServerOptions.of(store, keyring));
                 HttpClient client = HttpClient.newBuilder()
@@ -75,7 +75,7 @@ public final class WarmStart {
                         .build()) {
             send(client, HttpRequest.newBuilder(server.url().resolve("/readyz")));
             double seconds = (System.nanoTime() - startTime) / 1e9;
-            if (defines) {
+            if (createsCrd) {
                 send(
                         client,
                         HttpRequest.newBuilder(server.url().resolve(CRD_PATH))

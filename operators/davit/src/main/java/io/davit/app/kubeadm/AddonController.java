@@ -113,9 +113,9 @@ public final class AddonController implements Controller {
     }
 
     private void install(ClusterClient api, String addon) {
-        URI server = ClusterInfo.server(
+        URI server = ClusterInfo.serverUrl(
                 api.read(ClusterInfo.PATH, ConfigMap.class).getData().getOrDefault("kubeconfig", ""));
-        List<ObjectNode> objects = manifests.addon(addon, server);
+        List<ObjectNode> objects = manifests.renderAddon(addon, server);
         objects.stream()
                 .map(BundledManifests::path)
                 .filter(path -> isManagedExternally(api, path))

@@ -38,13 +38,13 @@ public final class KubeadmManifests {
     /** Applies kubeadm's ConfigMaps and RBAC rules. An administrator's changes are kept, except in the record of the server's flags. */
     public void publishJoinConfiguration(Registry registry) {
         for (ObjectNode object : BundledManifests.read(render("join"))) {
-            BundledManifests.publish(
+            BundledManifests.applyOrLog(
                     registry, object, BundledManifests.path(object).equals(CONFIG_PATH));
         }
     }
 
     /** @param server the URL at which nodes reach the API server */
-    List<ObjectNode> addon(String name, URI server) {
+    List<ObjectNode> renderAddon(String name, URI server) {
         return BundledManifests.read(render(name).replace("${server}", server.toString()));
     }
 

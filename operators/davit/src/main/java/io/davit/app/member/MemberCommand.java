@@ -50,16 +50,18 @@ public final class MemberCommand implements Runnable {
                     Path data) {
         Logging.setVerbosity(0);
         MemberDirectory directory = new MemberDirectory(data);
-        List<Belonging> all = members(directory);
+        List<Belonging> all = listMembers(directory);
         List<List<String>> rows = new ArrayList<>(List.of(List.of("NAME", "STATUS", "ADDRESS")));
         rows.addAll(all.parallelStream() // in parallel, because each unreachable member takes a full timeout
                 .map(each -> List.of(
-                        displayName(each), status(directory, each), each.peer().getRawAuthority()))
+                        displayName(each),
+                        describeStatus(directory, each),
+                        each.peer().getRawAuthority()))
                 .toList());
         print(TextTable.format(rows).stripTrailing());
     }
 
-    private static String status(MemberDirectory directory, Belonging member) {
+    private static String describeStatus(MemberDirectory directory, Belonging member) {
         if (!member.hasStarted()) {
             return "never started";
         }
@@ -120,7 +122,7 @@ public final class MemberCommand implements Runnable {
         }
     }
 
-    private static List<Belonging> members(MemberDirectory directory) {
+    private static List<Belonging> listMembers(MemberDirectory directory) {
         try (Membership membership = directory.membership()) {
             return membership.list();
         }

@@ -46,7 +46,8 @@ public record ClusterRanges(Cidr services, Cidr pods) {
                 .or(() -> stored.previousRanges().map(ClusterRanges::services))
                 .or(() -> firstFreeServiceCidr(podRange, host))
                 .or(() -> firstFreeServiceCidr(
-                        podRange, host.stream().filter(HostNetwork::attached).toList()))
+                        podRange,
+                        host.stream().filter(HostNetwork::directlyAttached).toList()))
                 .orElse(Bootstrap.DEFAULT_SERVICE_RANGE);
         return new ClusterRanges(serviceRange, podRange);
     }
@@ -79,12 +80,13 @@ public record ClusterRanges(Cidr services, Cidr pods) {
             if (services.overlaps(network.range())) {
                 report(
                         overlapMessage(SERVICES_FLAG, services, network),
-                        network.attached() && !servicesInUse,
+                        network.directlyAttached() && !servicesInUse,
                         warnings);
             }
-            boolean mayBePodRoute = !network.attached() && network.range().length() >= NODE_PREFIX_LENGTH;
+            boolean mayBePodRoute =
+                    !network.directlyAttached() && network.range().length() >= NODE_PREFIX_LENGTH;
             if (pods.overlaps(network.range()) && !mayBePodRoute) {
-                report(overlapMessage(PODS_FLAG, pods, network), network.attached() && !podsInUse, warnings);
+                report(overlapMessage(PODS_FLAG, pods, network), network.directlyAttached() && !podsInUse, warnings);
             }
         }
         return warnings;

@@ -15,9 +15,9 @@ import java.util.stream.Stream;
 /**
  * IPv4 addresses that this machine uses, and would no longer reach if Services or pods had them.
  *
- * @param attached whether the machine is in this network, as opposed to having a route to it
+ * @param directlyAttached whether the machine is in this network, as opposed to having a route to it
  */
-public record HostNetwork(Cidr range, String description, boolean attached) {
+public record HostNetwork(Cidr range, String description, boolean directlyAttached) {
 
     private static final Pattern CLUSTER_INTERFACE = Pattern.compile(
             "lo|cni\\d+|(veth|flannel|cali|vxlan\\.calico|tunl|cilium_|lxc[0-9a-f_]{4}|kube-|nodelocaldns).*");
@@ -29,9 +29,9 @@ public record HostNetwork(Cidr range, String description, boolean attached) {
     public static List<HostNetwork> discover() {
         return Stream.of(
                         subnets(),
-                        routes(HostInfo.readFile("/proc/net/route")),
-                        dnsServers(HostInfo.readFile("/etc/resolv.conf")),
-                        dnsServers(HostInfo.readFile("/run/systemd/resolve/resolv.conf")))
+                        parseRoutes(HostInfo.readFile("/proc/net/route")),
+                        parseDnsServers(HostInfo.readFile("/etc/resolv.conf")),
+                        parseDnsServers(HostInfo.readFile("/run/systemd/resolve/resolv.conf")))
                 .flatMap(List::stream)
                 .toList();
     }
@@ -56,13 +56,13 @@ public record HostNetwork(Cidr range, String description, boolean attached) {
         }
     }
 
-    static List<HostNetwork> routes(String table) {
+    static List<HostNetwork> parseRoutes(String table) {
         List<HostNetwork> networks = new ArrayList<>();
         for (String line : table.lines().skip(1).toList()) {
             String[] columns = line.split("\\s+", -1);
-            Cidr destination =
-                    new Cidr(address(columns[1]), address(columns[7]).number().bitCount());
-            Ip gateway = address(columns[2]);
+            Cidr destination = new Cidr(
+                    parseAddress(columns[1]), parseAddress(columns[7]).number().bitCount());
+            Ip gateway = parseAddress(columns[2]);
             if (destination.length() < MIN_PREFIX_LENGTH) {
                 if (!gateway.isUnspecified()) {
                     networks.add(new HostNetwork(new Cidr(gateway, Integer.SIZE), "gateway " + gateway, true));
@@ -74,7 +74,7 @@ public record HostNetwork(Cidr range, String description, boolean attached) {
         return networks;
     }
 
-    static List<HostNetwork> dnsServers(String resolvConf) {
+    static List<HostNetwork> parseDnsServers(String resolvConf) {
         return resolvConf
                 .lines()
                 .map(line -> line.strip().split("\\s+", -1))
@@ -85,7 +85,7 @@ public record HostNetwork(Cidr range, String description, boolean attached) {
                 .toList();
     }
 
-    private static Ip address(String hex) {
+    private static Ip parseAddress(String hex) {
         return new Ip(ByteBuffer.allocate(Integer.BYTES)
                 .order(ByteOrder.nativeOrder())
                 .putInt(Integer.parseUnsignedInt(hex, 16))

@@ -94,10 +94,10 @@ public final class AgentFlags {
         if (name != null) {
             validateName(name);
         }
-        EvictionThresholds thresholds = thresholds();
+        EvictionThresholds thresholds = evictionThresholds();
         NodeSetup.runPreflightChecks(endpoint.socket());
         NodeSetup.checkOwnership(directory(data), endpoint.socket());
-        String nodeAddress = address(advertised);
+        String nodeAddress = resolveNodeIp(advertised);
         return new NodeSettings(
                 validateName(name != null ? name : HostInfo.name()),
                 nodeAddress,
@@ -121,7 +121,7 @@ public final class AgentFlags {
         return name;
     }
 
-    private EvictionThresholds thresholds() {
+    private EvictionThresholds evictionThresholds() {
         try {
             return EvictionThresholds.parse(eviction);
         } catch (IllegalArgumentException e) {
@@ -129,7 +129,7 @@ public final class AgentFlags {
         }
     }
 
-    private String address(String advertised) {
+    private String resolveNodeIp(String advertised) {
         if (address == null) {
             return Optional.of(advertised)
                     .filter(AgentFlags::isLocal)

@@ -36,7 +36,7 @@ public record JoinToken(String bootstrapToken, String caHash) {
     private static final Pattern PATTERN = Pattern.compile("([a-z0-9]{6}\\.[a-z0-9]{16})@(sha256:[0-9a-f]{64})");
     private static final String TOKEN_ALPHABET = "abcdefghijklmnopqrstuvwxyz0123456789";
 
-    /** Parses the format written by {@link #text}. */
+    /** Parses the format written by {@link #format}. */
     public static JoinToken parse(String text) {
         Matcher parts = PATTERN.matcher(text.strip());
         if (!parts.matches()) {
@@ -56,8 +56,8 @@ public record JoinToken(String bootstrapToken, String caHash) {
 
     /** Creates only the token. Unlike Davit's agent, a kubelet need not read the pods of other nodes. */
     static JoinToken createForKubelets(ClientConfig administrator, Instant expiry) {
-        String id = random(6);
-        String secret = random(16);
+        String id = randomString(6);
+        String secret = randomString(16);
         ObjectNode object =
                 NodeRbac.object("v1", "Secret", "bootstrap-token-" + id).put("type", "bootstrap.kubernetes.io/token");
         ObjectNode data = object.putObject("data");
@@ -106,11 +106,11 @@ public record JoinToken(String bootstrapToken, String caHash) {
         }
     }
 
-    public String text() {
+    public String format() {
         return bootstrapToken + "@" + caHash;
     }
 
-    private static String random(int length) {
+    private static String randomString(int length) {
         return new SecureRandom()
                 .ints(length, 0, TOKEN_ALPHABET.length())
                 .mapToObj(i -> TOKEN_ALPHABET.substring(i, i + 1))

@@ -90,7 +90,7 @@ public final class NodeCommand implements Runnable {
                 spec.commandLine().getOut(),
                 "sudo ./davit node join --server " + clientConfig.server() + " --token "
                         + JoinToken.create(clientConfig, Instant.now().plus(valid))
-                                .text());
+                                .format());
     }
 
     @Command(
@@ -127,7 +127,7 @@ public final class NodeCommand implements Runnable {
         if (server != null && token == null) {
             throw new CommandException("--server needs --token: ./davit node token prints both");
         }
-        URI url = server == null ? null : url(server);
+        URI url = server == null ? null : parseServerUrl(server);
         JoinToken parsed = token == null ? null : JoinToken.parse(token);
         NodeSettings settings = flags.toSettings(data, "", false);
         try (Closeable _ = NodeSetup.lock(settings.directory(), settings.socket())) {
@@ -212,7 +212,7 @@ public final class NodeCommand implements Runnable {
                 throw new CommandException(
                         "kubeadm cannot join this server: start it with --runtime none or containerd");
             }
-            URI server = ClusterInfo.server(NodeRbac.requireSuccess(api.get(ClusterInfo.PATH))
+            URI server = ClusterInfo.serverUrl(NodeRbac.requireSuccess(api.get(ClusterInfo.PATH))
                     .at("/data/kubeconfig")
                     .asString(""));
             Ip address = Ip.lenient(server.getHost());
@@ -237,7 +237,7 @@ public final class NodeCommand implements Runnable {
         return identity.join(bootstrap, Instant.now());
     }
 
-    private static URI url(String server) {
+    private static URI parseServerUrl(String server) {
         try {
             URI url = new URI(server.replaceFirst("/$", ""));
             if ("https".equals(url.getScheme())

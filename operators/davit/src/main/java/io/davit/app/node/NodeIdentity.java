@@ -44,7 +44,7 @@ public final class NodeIdentity {
 
     public NodeIdentity(Path directory, String node) {
         this.file = directory.resolve("kubeconfig");
-        this.user = NodeAccounts.user(node);
+        this.user = NodeAccounts.userName(node);
     }
 
     /**

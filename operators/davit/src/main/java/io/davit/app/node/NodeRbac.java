@@ -30,16 +30,17 @@ public final class NodeRbac {
         addWatchRule(rules, "discovery.k8s.io", "endpointslices");
         addWatchRule(rules, "networking.k8s.io", "networkpolicies");
         apply.accept(role);
-        bind(apply, NETWORK_ROLE, NETWORK_ROLE, NodeAccounts.GROUP);
-        bind(apply, "davit:node-certificate-renewal", CSR_ROLE_PREFIX + "selfnodeclient", NodeAccounts.GROUP);
+        bindRoleToGroup(apply, NETWORK_ROLE, NETWORK_ROLE, NodeAccounts.GROUP);
+        bindRoleToGroup(
+                apply, "davit:node-certificate-renewal", CSR_ROLE_PREFIX + "selfnodeclient", NodeAccounts.GROUP);
     }
 
     /** Grants what {@code davit node join} needs: the nodes' permissions, and node certificates for join tokens. */
     static void grantToAgents(RawApiClient api) {
         Consumer<ObjectNode> apply = object -> requireSuccess(api.apply(BundledManifests.path(object), object));
         grantToNodes(apply);
-        bind(apply, "davit:node-bootstrap", "system:node-bootstrapper", BOOTSTRAP_GROUP);
-        bind(apply, "davit:node-bootstrap-approval", CSR_ROLE_PREFIX + "nodeclient", BOOTSTRAP_GROUP);
+        bindRoleToGroup(apply, "davit:node-bootstrap", "system:node-bootstrapper", BOOTSTRAP_GROUP);
+        bindRoleToGroup(apply, "davit:node-bootstrap-approval", CSR_ROLE_PREFIX + "nodeclient", BOOTSTRAP_GROUP);
     }
 
     static ObjectNode object(String version, String kind, String name) {
@@ -65,7 +66,7 @@ public final class NodeRbac {
         rule.putArray("verbs").add("list").add("watch");
     }
 
-    private static void bind(Consumer<ObjectNode> apply, String name, String role, String group) {
+    private static void bindRoleToGroup(Consumer<ObjectNode> apply, String name, String role, String group) {
         ObjectNode binding = object(RBAC + "/v1", "ClusterRoleBinding", name);
         binding.putObject("roleRef")
                 .put("apiGroup", RBAC)

@@ -15,10 +15,11 @@ import tools.jackson.databind.node.ObjectNode;
 record ComparisonReport(ServiceAccount account, PermissionDiff comparison, long malformedLines) {
 
     /** Renders the report as text. Rules use RBAC syntax so that they can be pasted into a role. */
-    String text() {
+    String toText() {
         List<String> lines = new ArrayList<>();
         lines.add("%s made %,d requests from %s to %s"
-                .formatted(account, comparison.requests(), comparison.firstTimestamp(), comparison.lastTimestamp()));
+                .formatted(
+                        account, comparison.requestCount(), comparison.firstTimestamp(), comparison.lastTimestamp()));
         if (malformedLines > 0) {
             lines.add("Skipped %,d log lines that are not valid JSON".formatted(malformedLines));
         }
@@ -33,7 +34,7 @@ record ComparisonReport(ServiceAccount account, PermissionDiff comparison, long 
                             lines.add("- " + toFlowYaml(rule) + "  # " + formatOccurrences(missing)));
         }
         lines.add("");
-        List<UnusedRight> unused = comparison.unused();
+        List<UnusedRight> unused = comparison.unusedPermissions();
         if (unused.isEmpty()) {
             lines.add("All permissions were used.");
         } else {
@@ -41,7 +42,7 @@ record ComparisonReport(ServiceAccount account, PermissionDiff comparison, long 
             unused.forEach(each -> lines.add("%s %s: %s"
                     .formatted(
                             String.join(", ", each.verbs()),
-                            resource(each),
+                            formatResource(each),
                             each.held().source())));
         }
         return String.join("\n", lines) + "\n";
@@ -51,52 +52,52 @@ record ComparisonReport(ServiceAccount account, PermissionDiff comparison, long 
         String location = missing.namespaces().stream()
                 .map(each -> each.isEmpty() ? "the cluster" : each)
                 .collect(Collectors.joining(", "));
-        long max = Math.max(1, missing.requests());
-        String count = missing.rejected() == 0
+        long max = Math.max(1, missing.requestCount());
+        String count = missing.rejectedCount() == 0
                 ? "allowed %,d times".formatted(max)
-                : missing.rejected() == max
+                : missing.rejectedCount() == max
                         ? "refused %,d times".formatted(max)
-                        : "denied %,d of %,d times".formatted(missing.rejected(), max);
+                        : "denied %,d of %,d times".formatted(missing.rejectedCount(), max);
         return location.isEmpty() ? count : count + " in " + location;
     }
 
-    private static String resource(UnusedRight unused) {
+    private static String formatResource(UnusedRight unused) {
         return unused.resource() + (unused.group().isEmpty() ? "" : " of " + unused.group());
     }
 
     private static String toFlowYaml(Rule rule) {
         return rule.paths().isEmpty()
                 ? "{apiGroups: %s, resources: %s, verbs: %s}"
-                        .formatted(list(rule.groups()), list(rule.resources()), list(rule.verbs()))
-                : "{nonResourceURLs: %s, verbs: %s}".formatted(list(rule.paths()), list(rule.verbs()));
+                        .formatted(formatList(rule.groups()), formatList(rule.resources()), formatList(rule.verbs()))
+                : "{nonResourceURLs: %s, verbs: %s}".formatted(formatList(rule.paths()), formatList(rule.verbs()));
     }
 
-    private static String list(List<String> texts) {
+    private static String formatList(List<String> texts) {
         return texts.stream()
                 .map(text -> text.matches("[a-z][-a-z0-9./]*") ? text : "'" + text.replace("'", "''") + "'")
                 .collect(Collectors.joining(", ", "[", "]"));
     }
 
-    ObjectNode json() {
+    ObjectNode toJson() {
         ObjectNode report = Json.object()
                 .put("account", account.toString())
-                .put("requests", comparison.requests())
+                .put("requests", comparison.requestCount())
                 .put("from", comparison.firstTimestamp())
                 .put("to", comparison.lastTimestamp())
                 .put("damagedLines", malformedLines);
         ArrayNode missing = report.putArray("missing");
         for (Map.Entry<Rule, MissingPermission> each : comparison.missing().entrySet()) {
-            ObjectNode entry = rule(each.getKey());
-            entry.put("requests", each.getValue().requests())
-                    .put("refused", each.getValue().rejected());
+            ObjectNode entry = ruleToJson(each.getKey());
+            entry.put("requests", each.getValue().requestCount())
+                    .put("refused", each.getValue().rejectedCount());
             each.getValue().namespaces().forEach(entry.putArray("namespaces")::add);
             missing.add(entry);
         }
         ArrayNode unused = report.putArray("unused");
-        for (UnusedRight each : comparison.unused()) {
+        for (UnusedRight each : comparison.unusedPermissions()) {
             boolean isPath = each.held().rule().resources().isEmpty();
             List<String> key = List.of(each.resource());
-            unused.add(rule(new Rule(
+            unused.add(ruleToJson(new Rule(
                             each.verbs(),
                             isPath ? List.of() : List.of(each.group()),
                             isPath ? List.of() : key,
@@ -107,7 +108,7 @@ record ComparisonReport(ServiceAccount account, PermissionDiff comparison, long 
         return report;
     }
 
-    private static ObjectNode rule(Rule rule) {
+    private static ObjectNode ruleToJson(Rule rule) {
         ObjectNode node = Json.object();
         putIfNotEmpty(node, "apiGroups", rule.groups());
         putIfNotEmpty(node, "resources", rule.resources());

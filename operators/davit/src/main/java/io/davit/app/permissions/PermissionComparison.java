@@ -52,7 +52,7 @@ public final class PermissionComparison {
     }
 
     private static List<HeldRule> rulesOf(ServiceAccount account, RbacIndex index, String source) {
-        List<HeldRule> rules = index.of(account);
+        List<HeldRule> rules = index.rulesFor(account);
         if (rules.stream().allMatch(each -> each.source().isEmpty())) {
             throw new ClientException("no binding in %s grants %s a role; service accounts with bindings: %s"
                     .formatted(source, account, String.join(", ", index.serviceAccounts())));
@@ -69,7 +69,7 @@ public final class PermissionComparison {
         PermissionDiff permissionDiff = new PermissionDiff(account.user(), permissions);
         AuditLog log = new AuditLog(AuditedRequest.FIELDS, event -> permissionDiff.add(AuditedRequest.of(event)));
         logs.forEach(log::read);
-        if (permissionDiff.firstTimestamp().isEmpty() && permissionDiff.requests() == 0) {
+        if (permissionDiff.firstTimestamp().isEmpty() && permissionDiff.requestCount() == 0) {
             throw new ClientException(
                     log.eventCount() == 0
                             ? "there are no audit events in the log"
@@ -77,7 +77,7 @@ public final class PermissionComparison {
         }
         ComparisonReport report = new ComparisonReport(account, permissionDiff, log.malformedLines());
         return format == Format.JSON
-                ? Json.mapper().writerWithDefaultPrettyPrinter().writeValueAsString(report.json()) + "\n"
-                : report.text();
+                ? Json.mapper().writerWithDefaultPrettyPrinter().writeValueAsString(report.toJson()) + "\n"
+                : report.toText();
     }
 }

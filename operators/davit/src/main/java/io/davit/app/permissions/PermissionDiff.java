@@ -18,7 +18,7 @@ import java.util.TreeSet;
 final class PermissionDiff {
 
     /** Caps the number of missing rules reported; a longer list would not be useful. */
-    private static final int MAX_MISSING = 1000;
+    private static final int MAX_MISSING_PERMISSIONS = 1000;
 
     /**
      * Verbs that are only checked as part of another request, and so never appear in audit logs. The same applies to
@@ -32,7 +32,7 @@ final class PermissionDiff {
     private final String user;
     private final RightsInUse permissions;
     private final Map<Rule, MissingPermission> missing = new LinkedHashMap<>();
-    private long requests;
+    private long requestCount;
     private String firstTimestamp = "";
     private String lastTimestamp = "";
 
@@ -47,24 +47,24 @@ final class PermissionDiff {
         private static final int MAX_NAMESPACES = 5;
 
         private final Set<String> namespaces = new TreeSet<>();
-        private long requests;
-        private long rejected;
+        private long requestCount;
+        private long rejectedCount;
 
-        private void add(Action action, boolean isRejected, boolean counts) {
-            requests += counts ? 1 : 0;
-            rejected += counts && isRejected ? 1 : 0;
+        private void add(Action action, boolean isRejected, boolean incrementCount) {
+            requestCount += incrementCount ? 1 : 0;
+            rejectedCount += incrementCount && isRejected ? 1 : 0;
             if (action instanceof Action.OnResource on && namespaces.size() < MAX_NAMESPACES) {
                 namespaces.add(on.namespace());
             }
         }
 
         /** Returns the request count. A watch that is still open is not counted. */
-        long requests() {
-            return requests;
+        long requestCount() {
+            return requestCount;
         }
 
-        long rejected() {
-            return rejected;
+        long rejectedCount() {
+            return rejectedCount;
         }
 
         /** Returns the first few namespaces; an empty string means cluster scope. */
@@ -77,7 +77,7 @@ final class PermissionDiff {
         if (!request.user().equals(user)) {
             return;
         }
-        requests += request.complete() ? 1 : 0;
+        requestCount += request.complete() ? 1 : 0;
         firstTimestamp = firstTimestamp.isEmpty() || request.time().compareTo(firstTimestamp) < 0
                 ? request.time()
                 : firstTimestamp;
@@ -97,20 +97,20 @@ final class PermissionDiff {
         }
     }
 
-    private void recordRequest(Action action, boolean isRejected, boolean counts) {
+    private void recordRequest(Action action, boolean isRejected, boolean incrementCount) {
         if (permissions.use(action) || EverybodysRights.allow(action)) {
             return;
         }
         Rule exact = Rule.allowing(action);
         Rule desired = new Rule(exact.verbs(), exact.groups(), exact.resources(), List.of(), exact.paths());
-        if (missing.containsKey(desired) || missing.size() < MAX_MISSING) {
-            missing.computeIfAbsent(desired, any -> new MissingPermission()).add(action, isRejected, counts);
+        if (missing.containsKey(desired) || missing.size() < MAX_MISSING_PERMISSIONS) {
+            missing.computeIfAbsent(desired, any -> new MissingPermission()).add(action, isRejected, incrementCount);
         }
     }
 
     /** Returns the number of requests by the user. */
-    long requests() {
-        return requests;
+    long requestCount() {
+        return requestCount;
     }
 
     /** Returns the time of the first request, or an empty string if unknown. */
@@ -131,7 +131,7 @@ final class PermissionDiff {
      * Returns the granted permissions that no request needed. Rules without a source are inherited from groups and are
      * not reported.
      */
-    List<UnusedRight> unused() {
+    List<UnusedRight> unusedPermissions() {
         return permissions.unused().stream()
                 .filter(each -> !each.held().source().isEmpty())
                 .map(PermissionDiff::withoutUnauditedVerbs)

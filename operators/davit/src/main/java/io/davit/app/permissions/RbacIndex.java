@@ -27,9 +27,9 @@ final class RbacIndex {
     /**
      * Adds a role or a binding; other objects are ignored.
      *
-     * @param place returns the source location of the rule at an index
+     * @param locator returns the source location of the rule at an index
      */
-    void add(ObjectNode object, IntFunction<String> place) {
+    void add(ObjectNode object, IntFunction<String> locator) {
         String kind = object.path("kind").asString("");
         JsonNode metadata = object.path("metadata");
         switch (kind) {
@@ -38,7 +38,7 @@ final class RbacIndex {
                         kind.equals("Role") ? metadata.path("namespace").asString("") : "";
                 List<LocatedRule> rules = new ArrayList<>();
                 for (Rule rule : Rule.all(object.path("rules"))) {
-                    rules.add(new LocatedRule(rule, place.apply(rules.size())));
+                    rules.add(new LocatedRule(rule, locator.apply(rules.size())));
                 }
                 roles.put(new RoleRef(namespace, metadata.path("name").asString("")), rules);
             }
@@ -50,7 +50,7 @@ final class RbacIndex {
     }
 
     /** Returns a service account's rules. Rules granted only through a group have no source. */
-    List<HeldRule> of(ServiceAccount account) {
+    List<HeldRule> rulesFor(ServiceAccount account) {
         List<HeldRule> held = new ArrayList<>();
         for (Binding binding : bindings) {
             boolean bindsAccount = binding.subjects().stream().anyMatch(account::matches);

@@ -71,19 +71,19 @@ final class RoleFiles {
                             + " grants its webhook permissions in a template: render the chart to a file with helm template, and specify that file");
         }
         List<HeldRule> held = new ArrayList<>(List.of(LEASE_RULE));
-        held.addAll(rules(rules.resolve("cluster.yaml"), Set.of("")));
-        held.addAll(rules(rules.resolve("watched.yaml"), watched.isEmpty() ? Set.of("") : watched));
+        held.addAll(readRules(rules.resolve("cluster.yaml"), Set.of("")));
+        held.addAll(readRules(rules.resolve("watched.yaml"), watched.isEmpty() ? Set.of("") : watched));
         if (Files.exists(rules.resolve("own.yaml"))) {
-            held.addAll(rules(rules.resolve("own.yaml"), Set.of(namespace)));
+            held.addAll(readRules(rules.resolve("own.yaml"), Set.of(namespace)));
         }
         return held;
     }
 
-    private static List<HeldRule> rules(Path file, Collection<String> namespaces) {
-        return new RoleFiles(file).rules(namespaces);
+    private static List<HeldRule> readRules(Path file, Collection<String> namespaces) {
+        return new RoleFiles(file).readRules(namespaces);
     }
 
-    private List<HeldRule> rules(Collection<String> namespaces) {
+    private List<HeldRule> readRules(Collection<String> namespaces) {
         List<HeldRule> held = new ArrayList<>();
         try {
             for (Node document : documents) {
@@ -107,17 +107,17 @@ final class RoleFiles {
         RoleFiles read = new RoleFiles(file);
         RbacIndex index = new RbacIndex();
         try {
-            read.documents.forEach(document -> read.add(document, index));
+            read.documents.forEach(document -> read.addToIndex(document, index));
         } catch (YamlEngineException e) {
             throw read.invalidYaml(e);
         }
         return index;
     }
 
-    private void add(Node object, RbacIndex book) {
+    private void addToIndex(Node object, RbacIndex book) {
         if (object instanceof MappingNode members) {
             List<Node> items = elements(members, "items");
-            items.forEach(item -> add(item, book));
+            items.forEach(item -> addToIndex(item, book));
             List<Node> rules = elements(members, "rules");
             if (items.isEmpty() && toJson(members) instanceof ObjectNode tree) {
                 book.add(tree, index -> location(rules.get(index)));

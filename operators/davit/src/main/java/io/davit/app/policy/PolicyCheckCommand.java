@@ -78,7 +78,7 @@ final class PolicyCheckCommand implements Callable<Integer> {
             String report = format.write(checked);
             out.print(
                     format == ReportFormat.TEXT
-                            ? PolicyCommand.printable(report.lines().toList())
+                            ? PolicyCommand.joinAndEscape(report.lines().toList())
                             : report);
             out.flush();
             return checked.stream().anyMatch(CheckedManifest::isRejected) ? ExitCode.SOFTWARE : ExitCode.OK;
@@ -94,9 +94,9 @@ final class PolicyCheckCommand implements Callable<Integer> {
                         + " in namespace default to the manifests, or pass --param " + missing.get() + "=…");
             }
         }
-        return selection.manifests(
+        return selection.loadManifests(
                 policyOption.policies.stream()
-                        .filter(each -> !contains(checked, PolicyObjects.VALIDATING, each))
+                        .filter(each -> !contains(checked, PolicyObjects.VALIDATING_KIND, each))
                         .toList(),
                 Action.Deny);
     }

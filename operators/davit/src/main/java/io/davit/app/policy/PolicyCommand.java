@@ -35,8 +35,8 @@ public final class PolicyCommand implements Runnable {
     }
 
     /** Joins lines and escapes them for a terminal, because messages can contain user-supplied object content. */
-    public static String printable(List<String> lines) {
+    public static String joinAndEscape(List<String> lines) {
         ChangeLines terminal = new ChangeLines(System.out.charset());
-        return lines.stream().map(terminal::printable).collect(Collectors.joining("\n", "", "\n"));
+        return lines.stream().map(terminal::escapeUnprintable).collect(Collectors.joining("\n", "", "\n"));
     }
 }

@@ -49,9 +49,9 @@ final class PolicyExportCommand implements Runnable {
     @Override
     public void run() {
         Logging.setVerbosity(0);
-        List<Manifest> manifests = selection.manifests(names, action);
+        List<Manifest> manifests = selection.loadManifests(names, action);
         PolicyFiles.validate(manifests, BuiltInPolicies.JAVA_POLICIES);
-        List<ObjectNode> objects = PolicyExport.of(manifests, BuiltInPolicies.JAVA_POLICIES, Clock.systemUTC());
+        List<ObjectNode> objects = PolicyExport.export(manifests, BuiltInPolicies.JAVA_POLICIES, Clock.systemUTC());
         // Only a warning: the parameter may already exist in the cluster.
         PrintWriter err = spec.commandLine().getErr();
         names.forEach(policy -> selection
@@ -60,7 +60,7 @@ final class PolicyExportCommand implements Runnable {
                         name -> err.println(policy + " has no effect without its parameter: --param " + name + "=…")));
         err.flush();
         PrintWriter out = spec.commandLine().getOut();
-        out.print(objects.stream().map(Yaml::of).collect(Collectors.joining("---\n")));
+        out.print(objects.stream().map(Yaml::serialize).collect(Collectors.joining("---\n")));
         out.flush();
     }
 }

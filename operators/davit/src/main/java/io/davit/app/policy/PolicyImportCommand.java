@@ -46,8 +46,8 @@ final class PolicyImportCommand implements Callable<Integer> {
     public Integer call() throws IOException {
         Logging.setVerbosity(0);
         Documents documents = input.read();
-        List<Outcome> outcomes =
-                new ArrayList<>(PolicyImport.of(documents.manifests(), nativeKinds ? Format.NATIVE : Format.RESOURCES));
+        List<Outcome> outcomes = new ArrayList<>(
+                PolicyImport.convertAll(documents.manifests(), nativeKinds ? Format.NATIVE : Format.RESOURCES));
         List<String> lines = new ArrayList<>();
         for (SkippedDocument each : documents.skipped()) {
             String position = each.file() + ":" + each.line();
@@ -63,7 +63,7 @@ final class PolicyImportCommand implements Callable<Integer> {
         PrintWriter out = spec.commandLine().getOut();
         out.print(outcomes.stream()
                 .flatMap(each -> each.objects().stream())
-                .map(Yaml::of)
+                .map(Yaml::serialize)
                 .collect(Collectors.joining("---\n")));
         out.flush();
         for (Outcome each : outcomes) {
@@ -78,7 +78,7 @@ final class PolicyImportCommand implements Callable<Integer> {
         }
         lines.add(converted + " of " + outcomes.size() + " converted");
         PrintWriter err = spec.commandLine().getErr();
-        err.print(PolicyCommand.printable(lines));
+        err.print(PolicyCommand.joinAndEscape(lines));
         err.flush();
         return converted == outcomes.size() ? ExitCode.OK : ExitCode.SOFTWARE;
     }

@@ -71,7 +71,7 @@ final class PolicyReplayCommand implements Callable<Integer> {
                 ? Instant.MIN
                 : Instant.now().minus(DurationFlag.parseWithDays(spec, "--since", since, Duration.ZERO));
         AuditLogReplay replay = new AuditLogReplay(selection.compile(policyOption.policies), first);
-        AuditLog log = new AuditLog(AuditLogReplay.FIELDS, replay::add);
+        AuditLog log = new AuditLog(AuditLogReplay.FIELDS, replay::replayEvent);
         logs.forEach(log::read);
         DenialSummary denialSummary = replay.summary();
         if (log.eventCount() == 0) {
@@ -88,7 +88,7 @@ final class PolicyReplayCommand implements Callable<Integer> {
         PrintWriter out = spec.commandLine().getOut();
         out.print(
                 output == Output.TEXT
-                        ? PolicyCommand.printable(lines)
+                        ? PolicyCommand.joinAndEscape(lines)
                         : denialSummary
                                         .toJson()
                                         .put("damagedLines", log.malformedLines())

@@ -74,9 +74,9 @@ public final class PolicyScanCommand implements Callable<Integer> {
         PrintWriter out = spec.commandLine().getOut();
         out.print(
                 switch (output) {
-                    case TEXT -> text(reports, rejected);
+                    case TEXT -> formatReport(reports, rejected);
                     case JSON -> reports.toJson().toPrettyString() + "\n";
-                    case YAML -> Yaml.of(reports.toJson());
+                    case YAML -> Yaml.serialize(reports.toJson());
                 });
         out.flush();
         PrintWriter err = spec.commandLine().getErr();
@@ -93,7 +93,7 @@ public final class PolicyScanCommand implements Callable<Integer> {
         return response.body();
     }
 
-    private static String text(ScanReports reports, long rejected) {
+    private static String formatReport(ScanReports reports, long rejected) {
         List<String> lines = new ArrayList<>();
         reports.listedResults()
                 .forEach(each -> lines.add("%s%s: %s (%s)"
@@ -107,6 +107,6 @@ public final class PolicyScanCommand implements Callable<Integer> {
                         reports.objectCount(),
                         reports.objectCount() == 1 ? "object" : "objects",
                         rejected == 0 ? "none" : rejected));
-        return PolicyCommand.printable(lines);
+        return PolicyCommand.joinAndEscape(lines);
     }
 }

@@ -50,7 +50,7 @@ public final class PolicySelection {
      *
      * @param action the validation action for policies without a binding
      */
-    List<Manifest> manifests(List<String> paths, Action action) {
+    List<Manifest> loadManifests(List<String> paths, Action action) {
         Map<String, Action> ready = new LinkedHashMap<>();
         List<Manifest> custom = new ArrayList<>();
         for (String each : paths) {
@@ -90,7 +90,7 @@ public final class PolicySelection {
             throw new CommandException(policy + " requires a parameter: --param " + name + "=…");
         }));
         PolicySet policies = new PolicySet(
-                PolicyFiles.validate(manifests(paths, Action.Deny), BuiltInPolicies.JAVA_POLICIES),
+                PolicyFiles.validate(loadManifests(paths, Action.Deny), BuiltInPolicies.JAVA_POLICIES),
                 BuiltInPolicies.JAVA_POLICIES,
                 Clock.systemUTC());
         if (!policies.imagePolicyNames().isEmpty()) {

@@ -41,7 +41,7 @@ final class PolicyTestCommand implements Callable<Integer> {
             // one API server per directory, so that mutating policies do not affect other directories
             try (ManifestCheck check = new ManifestCheck()) {
                 for (CheckedManifest good : check.check(policy.manifests(), policy.goodExamples())) {
-                    if (good.input()) {
+                    if (good.isInputObject()) {
                         failures += report(out, good, good.findings().isEmpty(), "passes", "should pass");
                     } else {
                         good.findings()
@@ -53,13 +53,13 @@ final class PolicyTestCommand implements Callable<Integer> {
                     boolean evaluated = bad.findings().stream()
                             .anyMatch(finding ->
                                     finding.rejected() && !finding.policy().isEmpty());
-                    if (bad.input()) {
+                    if (bad.isInputObject()) {
                         failures += report(out, bad, evaluated, "is denied", "should be denied by a policy");
                     }
                 }
             }
             for (CheckedManifest each :
-                    MutationCheck.compare(policy.manifests(), policy.goodExamples(), policy.expected())) {
+                    MutationCheck.compare(policy.manifests(), policy.goodExamples(), policy.expectedObjects())) {
                 failures += report(out, each, each.findings().isEmpty(), "is the result", "should be the result");
             }
         }

@@ -31,19 +31,19 @@ record ExampleResource(ObjectNode object, List<String> violations) {
                 .put("kind", crd.kind());
         object.putObject("metadata").put("name", "example");
         if (crd.schema().path("properties").has("spec")) {
-            object.set("spec", value(crd.schema().at("/properties/spec")));
+            object.set("spec", exampleValue(crd.schema().at("/properties/spec")));
         }
-        addRequired(object, crd.schema());
+        addRequiredFields(object, crd.schema());
         return new ExampleResource(object, violations(object.deepCopy(), Schema.read(crd.schema())));
     }
 
-    private static void addRequired(ObjectNode object, JsonNode schema) {
+    private static void addRequiredFields(ObjectNode object, JsonNode schema) {
         schema.path("required")
                 .forEach(name -> object.putIfAbsent(
-                        name.asString(), value(schema.path("properties").path(name.asString()))));
+                        name.asString(), exampleValue(schema.path("properties").path(name.asString()))));
     }
 
-    private static JsonNode value(JsonNode schema) {
+    private static JsonNode exampleValue(JsonNode schema) {
         for (String pointer : List.of("/default", "/example", "/enum/0")) {
             if (!schema.at(pointer).isMissingNode()) {
                 return schema.at(pointer);
@@ -52,12 +52,12 @@ record ExampleResource(ObjectNode object, List<String> violations) {
         return switch (schema.path("type").asString("")) {
             case "object" -> {
                 ObjectNode object = Json.object();
-                addRequired(object, schema);
+                addRequiredFields(object, schema);
                 yield object;
             }
             case "array" -> {
                 ArrayNode array = Json.array();
-                yield schema.path("minItems").asInt(0) > 0 ? array.add(value(schema.path("items"))) : array;
+                yield schema.path("minItems").asInt(0) > 0 ? array.add(exampleValue(schema.path("items"))) : array;
             }
             case "integer", "number" -> NODES.numberNode(schema.path("minimum").asLong(1));
             case "boolean" -> NODES.booleanNode(false);
@@ -80,10 +80,10 @@ record ExampleResource(ObjectNode object, List<String> violations) {
     }
 
     /** Returns the manifest, with a comment for each violation. */
-    String text() {
+    String toYaml() {
         return violations.stream()
                         .map(violation -> "# To be corrected: " + violation.replace('\n', ' ') + "\n")
                         .collect(Collectors.joining())
-                + Yaml.of(object);
+                + Yaml.serialize(object);
     }
 }

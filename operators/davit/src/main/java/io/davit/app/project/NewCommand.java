@@ -69,8 +69,8 @@ public final class NewCommand implements Callable<Integer> {
         Optional<BundledLibraries> libraries = BundledLibraries.find(Instant.now());
         ProjectVariant variant = new ProjectVariant(
                 gradle, kotlin, crd == null ? List.of() : ExistingCrd.read(crd), libraries.isPresent());
-        ProjectNames names = names(target, variant.crds());
-        write(new ProjectTemplate(names, variant), libraries, target);
+        ProjectNames names = projectNames(target, variant.crds());
+        writeProject(new ProjectTemplate(names, variant), libraries, target);
         PrintWriter out = spec.commandLine().getOut();
         out.println("Created project " + names.project() + ". Next steps:");
         out.println();
@@ -80,7 +80,7 @@ public final class NewCommand implements Callable<Integer> {
         return ExitCode.OK;
     }
 
-    private ProjectNames names(Path target, List<ExistingCrd> crds) {
+    private ProjectNames projectNames(Path target, List<ExistingCrd> crds) {
         String project = String.valueOf(target.getFileName());
         try {
             return ProjectNames.of(
@@ -95,7 +95,7 @@ public final class NewCommand implements Callable<Integer> {
         }
     }
 
-    private void write(ProjectTemplate template, Optional<BundledLibraries> libraries, Path target) {
+    private void writeProject(ProjectTemplate template, Optional<BundledLibraries> libraries, Path target) {
         try {
             if (Files.exists(target) && !Files.isDirectory(target)) {
                 throw new CommandException(directory + " is a file: choose a new directory");
@@ -117,7 +117,7 @@ public final class NewCommand implements Callable<Integer> {
                 libraries.get().writeTo(target.resolve(".davit/repository"));
             }
         } catch (IOException e) {
-            throw new CommandException("cannot write the project: " + DataDirectory.describe(e), e);
+            throw new CommandException("cannot write the project: " + DataDirectory.describeError(e), e);
         }
     }
 }

@@ -57,9 +57,9 @@ public record ProjectNames(String project, String group, String packageName) {
         return (domain + "." + project).replace("-", "");
     }
 
-    private static void require(boolean good, String fallback) {
-        if (!good) {
-            throw new IllegalArgumentException(fallback);
+    private static void require(boolean condition, String message) {
+        if (!condition) {
+            throw new IllegalArgumentException(message);
         }
     }
 }

@@ -109,7 +109,7 @@ final class ProjectTemplate {
                 Path resources = Files.createDirectories(directory.resolve(path));
                 Files.writeString(
                         resources.resolve(lowercase(crd) + ".yaml"),
-                        ExampleResource.of(crd).text());
+                        ExampleResource.of(crd).toYaml());
             }
         }
     }

@@ -50,7 +50,7 @@ public final class BundledManifests {
      *
      * @param force whether to overwrite an administrator's changes, instead of leaving the object as it is
      */
-    public static void publish(Registry registry, ObjectNode object, boolean force) {
+    public static void applyOrLog(Registry registry, ObjectNode object, boolean force) {
         try {
             apply(registry, object, "davit", force);
         } catch (ApiException e) {

@@ -55,11 +55,12 @@ public final class ClusterInfo {
         String caData = Pem.certificates(List.of(server.options().keyring().authority()));
         String manifests = MANIFESTS.formatted(
                 address, Base64.getEncoder().encodeToString(caData.getBytes(StandardCharsets.US_ASCII)));
-        BundledManifests.read(manifests).forEach(object -> BundledManifests.publish(server.registry(), object, false));
+        BundledManifests.read(manifests)
+                .forEach(object -> BundledManifests.applyOrLog(server.registry(), object, false));
     }
 
     /** Returns the server's URL in the ConfigMap's kubeconfig. */
-    public static URI server(String kubeconfig) {
+    public static URI serverUrl(String kubeconfig) {
         try {
             URI server = new URI(YamlBody.read(kubeconfig.getBytes(StandardCharsets.UTF_8))
                     .root()

@@ -58,7 +58,7 @@ final class RunningControllers implements AutoCloseable {
     }
 
     private static Caller nodeCaller(String name) {
-        return new Caller(NodeAccounts.user(name), "", List.of(NodeAccounts.GROUP), Map.of());
+        return new Caller(NodeAccounts.userName(name), "", List.of(NodeAccounts.GROUP), Map.of());
     }
 
     private static Caller caller(ControllerAccounts.Account account) {
@@ -98,7 +98,7 @@ final class RunningControllers implements AutoCloseable {
                 accounts,
                 controllers,
                 leases.forName(ControlPlane.NAME),
-                meters.of(server));
+                meters.registryFor(server));
         server.health()
                 .add(started.running().stream().map(ControllerHealthCheck::of).toList());
         controlPlane.complete(started);

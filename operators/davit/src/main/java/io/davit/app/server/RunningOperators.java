@@ -70,7 +70,7 @@ final class RunningOperators implements AutoCloseable {
     private final SharedMeters meters;
     private final LeaderLeases leases;
     private final BackgroundStarter starter = new BackgroundStarter("operators");
-    private final CompletableFuture<List<String>> installed = new CompletableFuture<>();
+    private final CompletableFuture<List<String>> installation = new CompletableFuture<>();
 
     RunningOperators(DefaultLocation defaultLocation, LeaderLeases leases, SharedMeters meters) {
         this.defaultLocation = defaultLocation;
@@ -85,8 +85,8 @@ final class RunningOperators implements AutoCloseable {
 
     /** @return completes when the CRDs are installed, or with a description of them if that has failed */
     CompletableFuture<List<String>> start(DavitServer server, Store store) {
-        starter.start(() -> startNow(server, store), () -> installed.complete(List.of("the backup CRDs")));
-        return installed;
+        starter.start(() -> startNow(server, store), () -> installation.complete(List.of("the backup CRDs")));
+        return installation;
     }
 
     private Runnable startNow(DavitServer server, Store store) throws InterruptedException {
@@ -97,19 +97,20 @@ final class RunningOperators implements AutoCloseable {
                         Manifests.ofAccess(EtcdOperators.class))
                 .flatMap(manifests -> BundledManifests.read(manifests).stream())
                 .forEach(object -> BundledManifests.apply(server.registry(), object, NAME, true));
-        installed.complete(List.of());
+        installation.complete(List.of());
         awaitFirstObject(store);
         KubernetesJson json = new KubernetesJson();
-        KubernetesClient client = Connections.connect(config(server), json).build();
+        KubernetesClient client =
+                Connections.connect(clientConfig(server), json).build();
         ClusterClient api = ClusterClient.of(client);
         OperatorCluster cluster = null;
         try {
-            cluster = cluster(
+            cluster = createOperatorCluster(
                     client,
                     api,
                     json,
                     store instanceof EmbeddedStore embedded ? new EmbeddedStoreSnapshotter(embedded) : null,
-                    meters.of(server));
+                    meters.registryFor(server));
             cluster.start();
             OrphanedPodCleaner leftovers = new OrphanedPodCleaner(client, api);
             leftovers.start();
@@ -137,7 +138,7 @@ final class RunningOperators implements AutoCloseable {
         }
     }
 
-    private OperatorCluster cluster(
+    private OperatorCluster createOperatorCluster(
             KubernetesClient client,
             ClusterClient api,
             KubernetesJson json,
@@ -172,10 +173,10 @@ final class RunningOperators implements AutoCloseable {
                 Duration.ofSeconds(2),
                 new Settings.Retry(Duration.ofSeconds(1), Duration.ofMinutes(1), 2),
                 leases.forName(NAME),
-                ControllerTokens.SHARED);
+                ControllerTokens.NONE);
     }
 
-    private Config config(DavitServer server) {
+    private Config clientConfig(DavitServer server) {
         String caData = Pem.certificates(List.of(server.options().keyring().authority()));
         return new ConfigBuilder(Config.empty())
                 .withMasterUrl(server.url().toString())

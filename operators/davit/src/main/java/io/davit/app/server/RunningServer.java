@@ -56,7 +56,7 @@ public final class RunningServer implements AutoCloseable {
     private final Deque<AutoCloseable> closeables = new ArrayDeque<>();
     private final CompletableFuture<StoreException> storeFailure = new CompletableFuture<>();
     private final CompletableFuture<List<String>> startup = new CompletableFuture<>();
-    private @Nullable DavitServer running;
+    private @Nullable DavitServer davitServer;
     private @Nullable URI address;
     private @Nullable Path kubeconfig;
 
@@ -87,10 +87,10 @@ public final class RunningServer implements AutoCloseable {
             UnaryOperator<DavitServerOptions> settings,
             @Nullable SharedStoreSettings sharedStore) {}
 
-    public static RunningServer of(StartupConfig plan) {
+    public static RunningServer of(StartupConfig config) {
         RunningServer runningServer = new RunningServer();
         try {
-            runningServer.start(plan, Clock.systemUTC());
+            runningServer.start(config, Clock.systemUTC());
             return runningServer;
         } catch (RuntimeException e) {
             try {
@@ -100,22 +100,22 @@ public final class RunningServer implements AutoCloseable {
             }
             if (CommandException.isAddressNotAvailable(e)) {
                 throw new CommandException(
-                        "this machine has no address " + plan.addresses().bindAddress()
+                        "this machine has no address " + config.addresses().bindAddress()
                                 + ": specify a local address with --bind-address",
                         e);
             }
             if (CommandException.isPortInUse(e)) {
                 throw new CommandException(
-                        "port " + plan.port()
+                        "port " + config.port()
                                 + " is in use: stop the process that is listening on it, or choose another port with --port",
                         e);
             }
-            throw CorruptionHints.explain(e, plan.data());
+            throw CorruptionHints.explain(e, config.data());
         }
     }
 
     public DavitServer server() {
-        return requireStarted(running);
+        return requireStarted(davitServer);
     }
 
     public URI address() {
@@ -161,62 +161,63 @@ public final class RunningServer implements AutoCloseable {
         return HostNames.ofApiServer(SERVICE_ADDRESS).and(serverAddresses.hosts());
     }
 
-    private void start(StartupConfig plan, Clock clock) {
-        HostNames hosts = hosts(plan.addresses());
-        Path configured = plan.data();
-        DataDirectory directory = configured == null ? null : register(DataDirectory.open(configured, "--data"));
-        EtcdOptions shared = plan.sharedStore() == null ? null : etcd(plan.sharedStore(), configured);
-        CompletableFuture<Store> opening = openAsync(() -> open(plan, directory, shared));
+    private void start(StartupConfig config, Clock clock) {
+        HostNames hosts = hosts(config.addresses());
+        Path configured = config.data();
+        DataDirectory directory =
+                configured == null ? null : registerCloseable(DataDirectory.open(configured, "--data"));
+        EtcdOptions shared = config.sharedStore() == null ? null : prepareEtcd(config.sharedStore(), configured);
+        CompletableFuture<Store> opening = openAsync(() -> openStore(config, directory, shared));
         Keyring keyring = directory == null
                 ? Keyring.inMemory(hosts, clock)
                 : Keyring.open(directory.certificates(), hosts, clock);
         // Generate the admin key in the background: RSA is slow, and the kubeconfig only needs it at the end.
         Thread.ofPlatform().name("administrator").daemon().start(keyring::administrator);
         Store store = opening.join();
-        register(
+        registerCloseable(
                 store instanceof EtcdStore etcd
-                        ? manageSharedStore(etcd, plan.retention())
-                        : CompactionSchedule.start(store, plan.retention()));
+                        ? manageSharedStore(etcd, config.retention())
+                        : CompactionSchedule.start(store, config.retention()));
         SharedMeters meters = new SharedMeters();
-        LeaderLeases leases = plan.sharedStore() == null
+        LeaderLeases leases = config.sharedStore() == null
                 ? LeaderLeases.DISABLED
-                : plan.sharedStore().leases();
+                : config.sharedStore().leases();
         if (store.isShared()) {
             // generate the signing key now, so that joining servers can copy it
             keyring.accountKeys().signing();
         }
         RunningControllers controllers = new RunningControllers(
-                CsrSigningController.withSigner(keyring.signer(), plan.controllers()), leases, meters);
+                CsrSigningController.withSigner(keyring.signer(), config.controllers()), leases, meters);
         RunningOperators operators =
-                plan.backupLocation() == null ? null : new RunningOperators(plan.backupLocation(), leases, meters);
+                config.backupLocation() == null ? null : new RunningOperators(config.backupLocation(), leases, meters);
         List<StaticToken> tokens = new ArrayList<>(controllers.tokens());
         if (operators != null) {
             tokens.add(operators.token());
         }
-        DavitServerOptions options = plan.settings()
+        DavitServerOptions options = config.settings()
                 .apply(new DavitServerOptions(
-                                store, plan.addresses().bindAddress(), plan.port(), keyring, tokens, clock)
-                        .withAdvertised(plan.addresses().advertiseAddress()));
-        if (plan.sharedStore() != null && plan.sharedStore().member() != null) {
+                                store, config.addresses().bindAddress(), config.port(), keyring, tokens, clock)
+                        .withAdvertised(config.addresses().advertiseAddress()));
+        if (config.sharedStore() != null && config.sharedStore().member() != null) {
             options = options.withBootstrapTokens(); // other servers join with a bootstrap token
         }
-        DavitServer server = register(DavitServer.start(options.withHealthCheck(HealthCheck.ofReadiness(
+        DavitServer server = registerCloseable(DavitServer.start(options.withHealthCheck(HealthCheck.ofReadiness(
                 "poststarthook/start-controllers", () -> startup.isDone() ? "" : "not finished"))));
-        Path file = plan.kubeconfig() == null ? requireStarted(directory).kubeconfig() : plan.kubeconfig();
-        URI reached = plan.addresses().isLocal() ? server.url() : server.advertisedUrl();
+        Path file = config.kubeconfig() == null ? requireStarted(directory).kubeconfig() : config.kubeconfig();
+        URI reached = config.addresses().isLocal() ? server.url() : server.advertisedUrl();
         server.keepKubeconfig(file, reached);
         if (options.bootstrapTokens()) {
-            ClusterInfo.publish(server, plan.addresses().urlForNodes(reached));
+            ClusterInfo.publish(server, config.addresses().urlForNodes(reached));
         }
         this.kubeconfig = file.toAbsolutePath().normalize();
         this.address = reached;
-        this.running = server;
-        var _ = register(controllers)
+        this.davitServer = server;
+        var _ = registerCloseable(controllers)
                 .start(server)
                 .thenCombine(
                         operators == null
                                 ? CompletableFuture.completedFuture(List.<String>of())
-                                : register(operators).start(server, store),
+                                : registerCloseable(operators).start(server, store),
                         (some, more) ->
                                 Stream.concat(some.stream(), more.stream()).toList())
                 .thenAccept(startup::complete);
@@ -228,11 +229,12 @@ public final class RunningServer implements AutoCloseable {
     }
 
     /** Returns the etcd settings, starting the local member first if there is one. */
-    private EtcdOptions etcd(SharedStoreSettings sharing, @Nullable Path data) {
-        if (sharing.member() == null) {
-            return requireStarted(sharing.etcd());
+    private EtcdOptions prepareEtcd(SharedStoreSettings sharedStore, @Nullable Path data) {
+        if (sharedStore.member() == null) {
+            return requireStarted(sharedStore.etcd());
         }
-        ClusterMember member = register(ClusterMember.start(sharing.member(), requireStarted(data), LOG::warn));
+        ClusterMember member =
+                registerCloseable(ClusterMember.start(sharedStore.member(), requireStarted(data), LOG::warn));
         member.onFailure(storeFailure::complete);
         if (member.isImportPending()) {
             LOG.warn("Importing the objects in {} into the new cluster", data);
@@ -244,15 +246,16 @@ public final class RunningServer implements AutoCloseable {
         return member.etcdOptions();
     }
 
-    private static Store open(StartupConfig plan, @Nullable DataDirectory directory, @Nullable EtcdOptions etcd) {
+    private static Store openStore(
+            StartupConfig config, @Nullable DataDirectory directory, @Nullable EtcdOptions etcd) {
         if (etcd != null) {
             return EtcdStore.open(
                     etcd, ETCD_TIMEOUT, reason -> LOG.warn("Waiting up to a minute for etcd: {}", reason));
         }
-        if (directory == null || plan.inMemory()) {
+        if (directory == null || config.inMemory()) {
             return MemoryStore.create();
         }
-        return plan.salvage()
+        return config.salvage()
                 ? EmbeddedStore.openReadable(directory.store(), LOG::warn)
                 : EmbeddedStore.open(directory.store());
     }
@@ -267,15 +270,15 @@ public final class RunningServer implements AutoCloseable {
         return opening;
     }
 
-    private <T extends AutoCloseable> T register(T part) {
-        closeables.push(part);
-        return part;
+    private <T extends AutoCloseable> T registerCloseable(T component) {
+        closeables.push(component);
+        return component;
     }
 
-    private static <T> T requireStarted(@Nullable T part) {
-        if (part == null) {
+    private static <T> T requireStarted(@Nullable T component) {
+        if (component == null) {
             throw new IllegalStateException("not started");
         }
-        return part;
+        return component;
     }
 }

@@ -40,9 +40,9 @@ public record ServerAddresses(
      * @param advertised null to use the bind address, or an address of this machine when binding to all interfaces
      */
     public static ServerAddresses of(String bind, @Nullable String advertised) {
-        InetAddress listening = address("--bind-address", bind);
+        InetAddress listening = parseAddress("--bind-address", bind);
         if (advertised != null) {
-            InetAddress address = address("--advertise-address", advertised);
+            InetAddress address = parseAddress("--advertise-address", advertised);
             if (address.isAnyLocalAddress() || address.isLoopbackAddress()) {
                 throw new CommandException(
                         "--advertise-address must be an address that other machines can use, not " + advertised);
@@ -98,7 +98,7 @@ public record ServerAddresses(
 
     /** Returns whether only local clients can connect directly. Others may still connect through a proxy. */
     public boolean isLocal() {
-        return address("--bind-address", bindAddress).isLoopbackAddress();
+        return parseAddress("--bind-address", bindAddress).isLoopbackAddress();
     }
 
     /** Returns the subject alternative names for the serving certificate. */
@@ -108,7 +108,7 @@ public record ServerAddresses(
                 .toList());
     }
 
-    private static InetAddress address(String option, String text) {
+    private static InetAddress parseAddress(String option, String text) {
         try {
             return InetAddress.ofLiteral(text);
         } catch (IllegalArgumentException e) {

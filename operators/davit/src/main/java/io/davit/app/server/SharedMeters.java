@@ -15,7 +15,7 @@ final class SharedMeters {
 
     private @Nullable MeterRegistry registry;
 
-    synchronized MeterRegistry of(DavitServer server) {
+    synchronized MeterRegistry registryFor(DavitServer server) {
         if (registry == null) {
             registry = new PrometheusMeterRegistry(
                     PrometheusConfig.DEFAULT, server.metrics().registry(), Clock.SYSTEM);

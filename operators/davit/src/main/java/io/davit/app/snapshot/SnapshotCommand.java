@@ -128,7 +128,7 @@ public final class SnapshotCommand implements Runnable {
         } catch (FileAlreadyExistsException e) {
             throw new CommandException(directory + " already exists: specify a new directory", e);
         } catch (IOException e) {
-            throw new CommandException("cannot create " + directory + ": " + DataDirectory.describe(e), e);
+            throw new CommandException("cannot create " + directory + ": " + DataDirectory.describeError(e), e);
         }
     }
 

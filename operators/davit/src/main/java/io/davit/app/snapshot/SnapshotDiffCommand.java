@@ -62,11 +62,11 @@ final class SnapshotDiffCommand implements Runnable {
                 StoredObjects objects = StoredObjects.loadByName(after, newSnapshot, name, 0);
                 new SnapshotDifferences(
                                 StoredObjects.loadByName(before, oldSnapshot, name, 0), objects, lines, out::println)
-                        .printFields(objects.name(resource, namespace == null ? "default" : namespace, name));
+                        .printFields(objects.resolveName(resource, namespace == null ? "default" : namespace, name));
             } else {
-                StoredObjects objects = StoredObjects.all(after, newSnapshot, 0);
-                GroupResource desired = resource == null ? null : objects.resource(resource);
-                new SnapshotDifferences(StoredObjects.all(before, oldSnapshot, 0), objects, lines, out::println)
+                StoredObjects objects = StoredObjects.loadAll(after, newSnapshot, 0);
+                GroupResource desired = resource == null ? null : objects.resolveResource(resource);
+                new SnapshotDifferences(StoredObjects.loadAll(before, oldSnapshot, 0), objects, lines, out::println)
                         .print(each -> (desired == null || desired.equals(each.resource()))
                                 && (namespace == null || namespace.equals(each.namespace())));
             }

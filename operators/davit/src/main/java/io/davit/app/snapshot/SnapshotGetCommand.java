@@ -58,8 +58,8 @@ final class SnapshotGetCommand implements Runnable {
         PrintWriter out = spec.commandLine().getOut();
         try (Snapshot snapshot = Snapshot.open(file)) {
             StoredObjects objects = StoredObjects.loadByName(snapshot, file, name, revision);
-            ObjectName desired = objects.name(resource, namespace, name);
-            out.print(Yaml.of(ExportedObject.of(desired, objects.read(desired), !showSecrets)));
+            ObjectName desired = objects.resolveName(resource, namespace, name);
+            out.print(Yaml.serialize(ExportedObject.export(desired, objects.read(desired), !showSecrets)));
             out.flush();
             if (desired.isSecret() && !showSecrets) {
                 spec.commandLine().getErr().println("The values are hidden: --show-secrets prints them.");

@@ -61,10 +61,10 @@ final class SnapshotListCommand implements Runnable {
         PrintWriter out = spec.commandLine().getOut();
         ChangeLines lines = new ChangeLines(System.out.charset());
         try (Snapshot snapshot = Snapshot.open(file)) {
-            StoredObjects objects = StoredObjects.all(snapshot, file, revision);
+            StoredObjects objects = StoredObjects.loadAll(snapshot, file, revision);
             List<List<String>> rows =
-                    resource == null ? countRows(objects) : objectRows(objects, objects.resource(resource));
-            TextTable.format(rows).lines().forEach(line -> out.println(lines.printable(line)));
+                    resource == null ? countRows(objects) : objectRows(objects, objects.resolveResource(resource));
+            TextTable.format(rows).lines().forEach(line -> out.println(lines.escapeUnprintable(line)));
         }
         out.flush();
     }
@@ -76,7 +76,7 @@ final class SnapshotListCommand implements Runnable {
     private List<List<String>> objectRows(StoredObjects objects, GroupResource desired) {
         List<List<String>> rows = new ArrayList<>();
         rows.add(List.of("NAMESPACE", "NAME", "REVISION", "SIZE"));
-        objects.all().forEach((name, value) -> {
+        objects.valuesByName().forEach((name, value) -> {
             if (name.resource().equals(desired) && matchesFilter(name)) {
                 rows.add(List.of(
                         name.namespace(),
@@ -91,7 +91,7 @@ final class SnapshotListCommand implements Runnable {
     /** Returns one row per resource, largest first. */
     private List<List<String>> countRows(StoredObjects objects) {
         Map<String, Count> counts = new HashMap<>();
-        objects.all().forEach((name, value) -> {
+        objects.valuesByName().forEach((name, value) -> {
             if (matchesFilter(name)) {
                 counts.merge(name.resource().toString(), Count.of(value), Count::plus);
             }

@@ -39,7 +39,7 @@ public final class KubeconfigSecret {
     private @Nullable URI server;
 
     /** Validates the flags before anything is opened. */
-    void check() {
+    void validateFlags() {
         if ((name == null) != (server == null)) {
             throw new CommandException("--kubeconfig-secret and --kubeconfig-secret-server must be specified together");
         }
@@ -53,7 +53,9 @@ public final class KubeconfigSecret {
         if (name != null && server != null) {
             String secret = name;
             URI reached = server;
-            Thread.ofVirtual().name("kubeconfig-secret").start(() -> syncLoop(secret, () -> text(kubeconfig, reached)));
+            Thread.ofVirtual()
+                    .name("kubeconfig-secret")
+                    .start(() -> syncLoop(secret, () -> renderKubeconfig(kubeconfig, reached)));
         }
     }
 
@@ -80,7 +82,7 @@ public final class KubeconfigSecret {
         }
     }
 
-    public static String text(Path kubeconfig, URI server) {
+    public static String renderKubeconfig(Path kubeconfig, URI server) {
         ClientConfig config = ClientConfig.read(kubeconfig);
         return new Kubeconfig(server, config.caCertificates().getFirst(), Objects.requireNonNull(config.credential()))
                 .text();

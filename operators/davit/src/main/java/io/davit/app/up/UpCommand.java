@@ -196,7 +196,7 @@ public final class UpCommand implements Callable<Integer> {
             throw new ParameterException(spec.commandLine(), "--port must be between 0 and 65535, not " + port);
         }
         Logging.setVerbosity(verbosity.length);
-        secret.check();
+        secret.validateFlags();
         Path directory = dataDirectory();
         SharedStoreSettings shared = sharedStore.read(inMemory ? null : directory, access.serverAddresses());
         if (shared != null && salvage) {
@@ -242,7 +242,7 @@ public final class UpCommand implements Callable<Integer> {
                                 .withTracing(traced))))))),
                 shared));
         try {
-            runtime.publish(runningServer.server().registry());
+            runtime.applyNodeManifests(runningServer.server().registry());
         } catch (RuntimeException e) {
             runningServer.close();
             throw e;
@@ -296,7 +296,7 @@ public final class UpCommand implements Callable<Integer> {
     }
 
     private List<Controller> selectedControllers() {
-        List<Controller> selected = eviction.applyTo(ControllerNames.choose(controllers));
+        List<Controller> selected = eviction.applyTo(ControllerNames.selectControllers(controllers));
         return schedulerConfigFile == null
                 ? selected
                 : ControllerNames.withSchedulers(selected, SchedulerFile.read(schedulerConfigFile));

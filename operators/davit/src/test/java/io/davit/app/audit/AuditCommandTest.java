@@ -186,7 +186,7 @@ class AuditCommandTest {
     }
 
     private static RunningServer cluster(String name) throws Exception {
-        RunningServer runningServer = RunningServer.of(RunningServerTest.plan(temp.resolve(name), 0, null));
+        RunningServer runningServer = RunningServer.of(RunningServerTest.startupConfig(temp.resolve(name), 0, null));
         try (RawApiClient api = new RawApiClient(ClientConfig.read(runningServer.kubeconfig()))) {
             for (String plural : List.of("backups", "restores", "etcdsnapshotschedules")) {
                 apply(api, Path.of("../../crds/manifests", plural + ".davit.io-v1.yml"));

@@ -145,7 +145,7 @@ class ArchiveExtractorTest {
 
         assertThat(files()).containsExactlyInAnyOrder("outside", "out/dir/link", "out/anchored");
         assertThat(temp.resolve("outside")).hasContent("mine");
-        assertThat(result.skipped()).isEqualTo(11);
+        assertThat(result.skippedCount()).isEqualTo(11);
         assertThat(skipped).hasSize(11);
     }
 
@@ -171,7 +171,7 @@ class ArchiveExtractorTest {
         byte[] archive =
                 gnuTar("truncate -s 3M holes; echo middle >> holes; truncate -s 9M holes; echo long > " + name);
 
-        assertThat(extract(archive, "holes", name).written()).isEqualTo(2);
+        assertThat(extract(archive, "holes", name).writtenCount()).isEqualTo(2);
         assertThat(Files.mismatch(temp.resolve("in/holes"), temp.resolve("out/holes")))
                 .isEqualTo(-1);
         assertThat(temp.resolve("out").resolve(name)).hasContent("long");

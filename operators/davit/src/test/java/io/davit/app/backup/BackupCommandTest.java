@@ -49,7 +49,7 @@ class BackupCommandTest {
     @Test
     void backsUpAndReadsTheBackup() throws IOException {
         DefaultLocation defaultLocation = new DefaultLocation(temp.resolve("backups"), temp.resolve("backup.key"));
-        try (RunningServer runningServer = RunningServer.of(plan(defaultLocation));
+        try (RunningServer runningServer = RunningServer.of(startupConfig(defaultLocation));
                 KubernetesClient client = new KubernetesClientBuilder()
                         .withConfig(Config.fromKubeconfig(Files.readString(runningServer.kubeconfig())))
                         .build()) {
@@ -136,7 +136,7 @@ class BackupCommandTest {
         }
     }
 
-    private RunningServer.StartupConfig plan(DefaultLocation defaultLocation) {
+    private RunningServer.StartupConfig startupConfig(DefaultLocation defaultLocation) {
         return new RunningServer.StartupConfig(
                 null,
                 true,

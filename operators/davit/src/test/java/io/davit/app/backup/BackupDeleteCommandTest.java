@@ -35,7 +35,7 @@ class BackupDeleteCommandTest {
 
     @BeforeEach
     void open() throws IOException {
-        byte[] key = KeyEncryptionKey.random();
+        byte[] key = KeyEncryptionKey.generateKeyBytes();
         Files.write(temp.resolve("key"), key);
         repository = Repository.open(
                 new FileBlobStore(temp.resolve("location")), KeyEncryptionKey.of(key), InstantSource.system());
@@ -79,7 +79,7 @@ class BackupDeleteCommandTest {
 
     private Run write(String cluster, String name, ObjectNode metadata) {
         try (RunWriter writer =
-                repository.forCluster(_ -> new Origin(cluster, 0)).begin(new RunId("shop/nightly", name))) {
+                repository.forCluster(_ -> new Origin(cluster, 0)).beginRun(new RunId("shop/nightly", name))) {
             writer.add("data", new byte[10]);
             Run run = writer.commit(metadata);
             repository.recordVerification(run.id(), new Verification(run.completed(), true, 1, "intact"));

@@ -23,14 +23,14 @@ class BackupDescribeCommandTest {
 
     @Test
     void showsTheStoredWarnings(@TempDir Path temp) throws IOException {
-        byte[] key = KeyEncryptionKey.random();
+        byte[] key = KeyEncryptionKey.generateKeyBytes();
         Path keyFile = Files.write(temp.resolve("key"), key);
         Path location = temp.resolve("location");
         ObjectNode metadata = Json.object();
         metadata.putArray("fileWarnings").add("logo.png changed");
         try (Repository repository =
                         Repository.open(new FileBlobStore(location), KeyEncryptionKey.of(key), InstantSource.system());
-                RunWriter writer = repository.begin(new RunId("default/nightly", "monday"))) {
+                RunWriter writer = repository.beginRun(new RunId("default/nightly", "monday"))) {
             writer.commit(metadata);
         }
         StringWriter out = new StringWriter();

@@ -47,11 +47,11 @@ class PartialRestoreCommandTest {
 
     @BeforeEach
     void writeRun() throws IOException {
-        byte[] key = KeyEncryptionKey.random();
+        byte[] key = KeyEncryptionKey.generateKeyBytes();
         Files.write(temp.resolve("key"), key);
         FileBlobStore store = new FileBlobStore(Files.createDirectory(temp.resolve("location")));
         try (Repository repository = Repository.open(store, KeyEncryptionKey.of(key), InstantSource.system());
-                RunWriter run = repository.begin(new RunId("default/nightly", "first"))) {
+                RunWriter run = repository.beginRun(new RunId("default/nightly", "first"))) {
             for (String name : List.of("mail/smtp", "shop/cart", "shop/web")) {
                 run.add(
                         "objects/apps/v1/deployments/" + name,

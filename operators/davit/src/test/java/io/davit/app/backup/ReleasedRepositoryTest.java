@@ -237,7 +237,7 @@ class ReleasedRepositoryTest {
 
     @Test
     void rotatesTheKey() throws IOException {
-        Path next = Files.write(temp.resolve("next.key"), KeyEncryptionKey.random());
+        Path next = Files.write(temp.resolve("next.key"), KeyEncryptionKey.generateKeyBytes());
 
         assertThat(runWithLocalRepository("backup", "rotate-key", "--new-key-file", next.toString()))
                 .as("%s", output)

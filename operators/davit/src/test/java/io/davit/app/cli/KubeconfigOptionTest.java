@@ -22,22 +22,22 @@ class KubeconfigOptionTest {
     void fallsBackToKubectlsFileOnlyWithoutADataDirectory() throws IOException {
         Path data = home.resolve(".davit");
         Map<String, String> environment = Map.of("HOME", home.toString());
-        assertThat(options().files(environment, data)).containsExactly(data.resolve("kubeconfig"));
+        assertThat(options().resolveFiles(environment, data)).containsExactly(data.resolve("kubeconfig"));
 
         Path ofKubectl =
                 Files.createFile(Files.createDirectory(home.resolve(".kube")).resolve("config"));
-        assertThat(options().files(environment, data)).containsExactly(ofKubectl);
+        assertThat(options().resolveFiles(environment, data)).containsExactly(ofKubectl);
 
         Files.createDirectory(data);
-        assertThat(options().files(environment, data)).containsExactly(data.resolve("kubeconfig"));
+        assertThat(options().resolveFiles(environment, data)).containsExactly(data.resolve("kubeconfig"));
     }
 
     @Test
     void theOptionOverridesTheVariable() {
         Map<String, String> environment = Map.of("KUBECONFIG", String.join(File.pathSeparator, "", "a", "b"));
 
-        assertThat(options().files(environment, home)).containsExactly(Path.of("a"), Path.of("b"));
-        assertThat(options("--kubeconfig=c").files(environment, home)).containsExactly(Path.of("c"));
+        assertThat(options().resolveFiles(environment, home)).containsExactly(Path.of("a"), Path.of("b"));
+        assertThat(options("--kubeconfig=c").resolveFiles(environment, home)).containsExactly(Path.of("c"));
     }
 
     @Test
@@ -58,7 +58,7 @@ class KubeconfigOptionTest {
 
     @Test
     void testsCannotReachTheDevelopersCluster() {
-        assertThat(options().files(System.getenv(), DefaultPaths.DATA_DIRECTORY))
+        assertThat(options().resolveFiles(System.getenv(), DefaultPaths.DATA_DIRECTORY))
                 .containsExactly(DefaultPaths.DATA_DIRECTORY.resolve("kubeconfig"));
     }
 

@@ -33,7 +33,7 @@ class ProgressBarTest {
     }
 
     @Test
-    void printsALineEveryTenSecondsOtherwise() {
+    void printsALineEveryTenSecondsWithoutATerminal() {
         try (ProgressBar bar = new ProgressBar(new PrintWriter(err), false, () -> now)) {
             for (int second = 0; second < 20; second++) {
                 bar.update(second, 20L, now.plusSeconds(20 - second));

@@ -32,7 +32,7 @@ class KubeconfigCommandTest {
     @BeforeAll
     void start(@TempDir Path directory) {
         temp = directory;
-        runningServer = RunningServer.of(RunningServerTest.plan(temp.resolve("data"), 0, null));
+        runningServer = RunningServer.of(RunningServerTest.startupConfig(temp.resolve("data"), 0, null));
     }
 
     @AfterAll
@@ -88,7 +88,7 @@ class KubeconfigCommandTest {
                 .contains("there are no certificates in " + nothing.resolve("pki") + ": ./davit up generates them");
 
         Path other = temp.resolve("other");
-        RunningServer.of(RunningServerTest.plan(other, 0, null)).close();
+        RunningServer.of(RunningServerTest.startupConfig(other, 0, null)).close();
         Path its = other.resolve("kubeconfig");
         assertThat(run("--user", "eve", "--kubeconfig", its.toString())).isEqualTo(1);
         assertThat(output).contains("belongs to a different server than");

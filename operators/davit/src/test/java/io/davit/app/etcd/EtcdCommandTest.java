@@ -65,14 +65,14 @@ class EtcdCommandTest {
         try (EtcdDatabase snapshot = EtcdDatabase.open(file)) {
             revision = snapshot.revision();
         }
-        byte[] key = KeyEncryptionKey.random();
+        byte[] key = KeyEncryptionKey.generateKeyBytes();
         Files.write(temp.resolve("key"), key);
         RunId id = new RunId("shop/etcd/main", "first");
         try (Repository repository = Repository.open(
                         new FileBlobStore(temp.resolve("copies")),
                         KeyEncryptionKey.of(key),
                         InstantSource.fixed(Instant.parse("2026-03-01T12:00:00.5Z")));
-                RunWriter writer = repository.begin(id);
+                RunWriter writer = repository.beginRun(id);
                 InputStream content = Files.newInputStream(file)) {
             writer.add("snapshot.db", content);
             ObjectNode metadata = Json.object();
@@ -162,7 +162,7 @@ class EtcdCommandTest {
     }
 
     @Test
-    void performsAPartialRestoreOnlyOnRequest() throws IOException {
+    void aCorruptChangeLogRequiresAnExplicitTargetRevision() throws IOException {
         useEarlierRelease();
         Path link = temp.resolve("copies/journals/adf10c530515f7af-b92f6e68ed294c43-0000000000000006");
         byte[] content = Files.readAllBytes(link);
@@ -214,7 +214,7 @@ class EtcdCommandTest {
                                     KeyEncryptionKey.of(Files.readAllBytes(temp.resolve("key"))),
                                     InstantSource.system())
                             .forCluster(_ -> new Origin(cluster, 1));
-                    RunWriter writer = repository.begin(id)) {
+                    RunWriter writer = repository.beginRun(id)) {
                 writer.add("snapshot.db", Files.readAllBytes(temp.resolve("snapshot")));
                 ObjectNode metadata = Json.object();
                 metadata.putObject("etcd").put("revision", revision).put("history", id.name());

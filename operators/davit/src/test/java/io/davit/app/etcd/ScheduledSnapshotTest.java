@@ -45,7 +45,7 @@ class ScheduledSnapshotTest {
 
     @Test
     void takesTheFirstSnapshotImmediatelyAndRestoresIt() throws IOException {
-        try (RunningServer runningServer = RunningServer.of(plan());
+        try (RunningServer runningServer = RunningServer.of(startupConfig());
                 KubernetesClient client = new KubernetesClientBuilder()
                         .withConfig(Config.fromKubeconfig(Files.readString(runningServer.kubeconfig())))
                         .build()) {
@@ -85,7 +85,7 @@ class ScheduledSnapshotTest {
         }
     }
 
-    private RunningServer.StartupConfig plan() {
+    private RunningServer.StartupConfig startupConfig() {
         return new RunningServer.StartupConfig(
                 temp.resolve("data"),
                 false,

@@ -50,7 +50,7 @@ class HpaCommandTest {
                     "spec":{"scaleTargetRef":{"apiVersion":"apps/v1","kind":"Deployment","name":"web"},"minReplicas":2,"maxReplicas":10,\
                     "metrics":[{"type":"Resource","resource":{"name":"cpu","target":{"type":"Utilization","averageUtilization":80}}}]}}""");
         }
-        try (RunningServer runningServer = RunningServer.of(RunningServerTest.plan(temp, 0, null))) {
+        try (RunningServer runningServer = RunningServer.of(RunningServerTest.startupConfig(temp, 0, null))) {
             String kubeconfig = runningServer.kubeconfig().toString();
 
             assertThat(run(kubeconfig, "explain", "web", "-n", "shop"))

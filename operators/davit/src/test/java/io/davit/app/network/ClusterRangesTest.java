@@ -50,7 +50,7 @@ class ClusterRangesTest {
 
     @Test
     void findsGatewaysAndRoutesButNotThoseOfPods() {
-        List<HostNetwork> routes = HostNetwork.routes("""
+        List<HostNetwork> routes = HostNetwork.parseRoutes("""
                 Iface Destination Gateway Flags RefCnt Use Metric Mask
                 eth0 00000000 0101A8C0 0003 0 0 0 00000000
                 tun0 00000000 00000000 0001 0 0 0 00000080
@@ -70,8 +70,8 @@ class ClusterRangesTest {
 
     @Test
     void warnsAboutADnsServerInTheServiceRange() {
-        List<HostNetwork> servers =
-                HostNetwork.dnsServers("# nameserver 10.0.0.3\nnameserver\t10.0.0.2\nnameserver ::1\nnameserver\n");
+        List<HostNetwork> servers = HostNetwork.parseDnsServers(
+                "# nameserver 10.0.0.3\nnameserver\t10.0.0.2\nnameserver ::1\nnameserver\n");
 
         assertThat(DEFAULTS.check(StoredRanges.NONE, servers))
                 .singleElement()

@@ -29,25 +29,25 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("e2e")
 class ContainersTest {
 
-    private static final String WAIT = " --timeout=180s";
-    private static final int LATE = Order.DEFAULT + 1;
+    private static final String TIMEOUT_FLAG = " --timeout=180s";
+    private static final int LATE_ORDER = Order.DEFAULT + 1;
 
     /** Whether the first node uses iptables too; the second always does. */
-    private static final boolean IPTABLES = Boolean.getBoolean("davit.iptables");
+    private static final boolean USES_IPTABLES = Boolean.getBoolean("davit.iptables");
 
     @TempDir
     static Path folder;
 
     private static TestMachine machine;
-    private static @Nullable TestMachine second;
-    private static Daemon up;
+    private static @Nullable TestMachine secondMachine;
+    private static Daemon serverProcess;
 
     @BeforeAll
     static void start() throws Exception {
         TestMachine.requireContainers();
         machine = new TestMachine(folder, "one");
         machine.createVethPair();
-        if (IPTABLES) {
+        if (USES_IPTABLES) {
             machine.hideNftables();
         }
         Files.writeString(Files.createDirectory(machine.file("static")).resolve("clock.yaml"), """
@@ -56,15 +56,15 @@ class ContainersTest {
                 metadata: {name: clock}\r
                 spec: {hostNetwork: true, containers: [{name: c, image: "busybox:1"}]}\r
                 """);
-        up = startServer();
+        serverProcess = startServer();
         machine.sh("gzip --keep images/docker.tar").requireSuccess();
         assertThat(machine.davit("image", "load", "images/docker.tar.gz").requireSuccess())
                 .contains("Loaded image: docker.io/library/busybox:1");
-        up.awaitLine("Node one is ready at 192.168.77.1");
+        serverProcess.awaitLine("Node one is ready at 192.168.77.1");
         eventually(() -> machine.kubectl("get serviceaccount/default configmap/kube-root-ca.crt storageclass/local"));
         machine.apply(resource("pods.yaml"));
         machine.apply(resource("scenario.yaml"));
-        machine.kubectl("wait --for=condition=Ready pod/client" + WAIT);
+        machine.kubectl("wait --for=condition=Ready pod/client" + TIMEOUT_FLAG);
         machine.kubectl("patch configmap changing -p '{\"data\":{\"old\":null,\"new\":\"2\"}}'");
     }
 
@@ -74,8 +74,8 @@ class ContainersTest {
 
     @AfterAll
     static void stop() throws IOException {
-        if (second != null) {
-            second.close();
+        if (secondMachine != null) {
+            secondMachine.close();
         }
         if (machine != null) {
             machine.close();
@@ -145,7 +145,7 @@ class ContainersTest {
 
     @Test
     void attachAndLogsFollowEchoStdin() {
-        machine.kubectl("wait --for=condition=Ready pod/echo" + WAIT);
+        machine.kubectl("wait --for=condition=Ready pod/echo" + TIMEOUT_FLAG);
         Daemon following = machine.start("logs", List.of("kubectl", "logs", "-f", "echo"));
         following.awaitLine("waiting");
         machine.sh("echo typed | kubectl attach -i echo").requireSuccess();
@@ -156,7 +156,7 @@ class ContainersTest {
 
     @Test
     void aServiceIsReachableByNameAndExternally() {
-        machine.kubectl("rollout status deployment/web" + WAIT);
+        machine.kubectl("rollout status deployment/web" + TIMEOUT_FLAG);
         eventually(() -> assertThat(execInClient("for i in $(seq 30); do wget -qO- web:8080/name; done | sort -u")
                         .lines())
                 .hasSize(2));
@@ -244,7 +244,7 @@ class ContainersTest {
 
     @Test
     void aJobThatFailsBacksOff() {
-        machine.kubectl("wait --for=condition=Failed job/retried" + WAIT);
+        machine.kubectl("wait --for=condition=Failed job/retried" + TIMEOUT_FLAG);
         List<Instant> created = Stream.of(field("pods -l job-name=retried", "{.items[*].metadata.creationTimestamp}")
                         .split(" "))
                 .map(Instant::parse)
@@ -272,10 +272,10 @@ class ContainersTest {
                         "resource-limits")
                 .forEach(name -> machine.kubectl(
                         "-n samples apply --validate=false -f " + samples.resolve(name + "-example.yaml")));
-        machine.kubectl("-n samples rollout status deployment/nginx-deployment" + WAIT);
+        machine.kubectl("-n samples rollout status deployment/nginx-deployment" + TIMEOUT_FLAG);
         machine.kubectl(
                 "-n samples wait --for=condition=Ready pod/nginx-pod pod/security-context-demo pod/resource-demo"
-                        + WAIT);
+                        + TIMEOUT_FLAG);
         eventually(() -> assertThat(field("-n samples statefulset/web", "{.status.readyReplicas}"))
                 .isEqualTo("3"));
         assertThat(machine.kubectl("-n samples exec security-context-demo -- id"))
@@ -286,7 +286,7 @@ class ContainersTest {
         eventually(() -> assertThat(machine.sh("curl -s -H 'Host: example.com' 192.168.77.1")
                         .output())
                 .contains("it works"));
-        machine.kubectl("delete namespace samples" + WAIT);
+        machine.kubectl("delete namespace samples" + TIMEOUT_FLAG);
     }
 
     @Test
@@ -297,12 +297,12 @@ class ContainersTest {
 
     @Test
     void aStatefulPodKeepsItsVolume() {
-        machine.kubectl("rollout status statefulset/db" + WAIT);
+        machine.kubectl("rollout status statefulset/db" + TIMEOUT_FLAG);
         machine.kubectl("exec db-0 -- sh -c 'echo kept >/data/file'");
-        machine.kubectl("delete pod db-0" + WAIT);
+        machine.kubectl("delete pod db-0" + TIMEOUT_FLAG);
         eventually(
                 () -> assertThat(machine.kubectl("exec db-0 -- cat /data/file")).isEqualTo("kept"));
-        machine.kubectl("delete statefulset/db pvc/data-db-0" + WAIT);
+        machine.kubectl("delete statefulset/db pvc/data-db-0" + TIMEOUT_FLAG);
         eventually(() -> assertThat(machine.file(".davit/node/volumes")).isEmptyDirectory());
     }
 
@@ -314,16 +314,16 @@ class ContainersTest {
         eventually(() -> machine.kubectl("--kubeconfig=simulated get serviceaccount/default"));
         machine.apply(resource("scenario.yaml"), "--kubeconfig=simulated");
         eventually(() -> {
-            String real = scenario("");
+            String real = runScenario("");
             assertThat(real).contains("Succeeded", "BackoffLimitExceeded", "CreateContainerConfigError", "FailedMount");
-            String withoutHint = scenario("--kubeconfig=simulated ").replaceFirst("\\. This pod is simulated.*", "");
+            String withoutHint = runScenario("--kubeconfig=simulated ").replaceFirst("\\. This pod is simulated.*", "");
             assertThat(withoutHint).isEqualTo(real);
         });
         simulated.kill();
     }
 
     /** Everything but times, addresses and ids. */
-    private static String scenario(String flags) {
+    private static String runScenario(String flags) {
         String containers =
                 "{.name} {.ready} {.started} {.restartCount} {.state.*.reason} {.state.*.message} {.state.terminated.exitCode}; ";
         String pods =
@@ -339,9 +339,9 @@ class ContainersTest {
     }
 
     @Test
-    @Order(LATE)
+    @Order(LATE_ORDER)
     void aRollingUpdateLosesNoRequest() {
-        machine.kubectl("rollout status deployment/web" + WAIT);
+        machine.kubectl("rollout status deployment/web" + TIMEOUT_FLAG);
         Daemon loop = machine.start(
                 "loop",
                 List.of(
@@ -356,7 +356,7 @@ class ContainersTest {
                         "until [ -e /shared/stop ]; do wget -qO- web:8080/name || echo lost; sleep 0.02; done"));
         loop.awaitLine("web-");
         machine.kubectl("rollout restart deployment/web");
-        machine.kubectl("rollout status deployment/web" + WAIT);
+        machine.kubectl("rollout status deployment/web" + TIMEOUT_FLAG);
         eventually(
                 () -> assertThat(machine.kubectl("get pods -l app=web -o name").lines())
                         .hasSize(2));
@@ -368,16 +368,17 @@ class ContainersTest {
     }
 
     @Test
-    @Order(LATE + 1)
+    @Order(LATE_ORDER + 1)
     void aSecondNodeJoinsAndPoliciesHoldAcrossNodes() throws IOException {
-        up.kill();
+        serverProcess.kill();
         String before = machine.sh("pgrep -f '^sleep 1000000$'").requireSuccess();
-        up = machine.startNode("up", "--runtime=containerd", "--pod-manifest-path=static", "--bind-address=0.0.0.0");
+        serverProcess =
+                machine.startNode("up", "--runtime=containerd", "--pod-manifest-path=static", "--bind-address=0.0.0.0");
         TestMachine second = new TestMachine(folder, "two");
-        ContainersTest.second = second; // its end takes the first machine's cable along
+        ContainersTest.secondMachine = second; // its end takes the first machine's cable along
         second.connectTo(machine);
         second.hideNftables();
-        up.awaitLine("Node one is ready");
+        serverProcess.awaitLine("Node one is ready");
         List<String> line = List.of(machine.davit("node", "token")
                 .requireSuccess()
                 .lines()
@@ -388,7 +389,7 @@ class ContainersTest {
                 .awaitLine("Node two is ready at 192.168.77.2");
         machine.apply(
                 "{apiVersion: v1, kind: Pod, metadata: {name: far, labels: {role: far}}, spec: {nodeName: two, containers: [{name: c, image: 'busybox:1'}]}}");
-        machine.kubectl("wait --for=condition=Ready pod/far" + WAIT);
+        machine.kubectl("wait --for=condition=Ready pod/far" + TIMEOUT_FLAG);
         assertThat(field("pod/far", "{.status.podIP}")).startsWith("10.244.1.");
         Supplier<Boolean> fromFar = () -> machine.sh("kubectl exec far -- timeout 2 wget -qO- web:8080")
                 .output()
@@ -407,7 +408,7 @@ class ContainersTest {
                     {apiVersion: networking.k8s.io/v1, kind: NetworkPolicy, metadata: {name: closed},
                      spec: {podSelector: {}, policyTypes: [Egress], egress: [{to: [{ipBlock: {cidr: 10.0.0.0/8, except: [10.244.0.0/24]}}]}]}}""");
         eventually(() -> assertThat(fromFar.get()).isFalse());
-        machine.kubectl("delete pod far" + WAIT);
+        machine.kubectl("delete pod far" + TIMEOUT_FLAG);
 
         assertThat(machine.sh("pgrep -f '^sleep 1000000$'").requireSuccess())
                 .as("the agent's restart has stopped no pod")
@@ -417,7 +418,7 @@ class ContainersTest {
     }
 
     @Test
-    @Order(LATE + 2)
+    @Order(LATE_ORDER + 2)
     void initContainersRunAgainInANewSandbox() {
         machine.sh(
                         "ctr -a containerd.sock -n k8s.io tasks kill -s KILL $(ctr -a containerd.sock -n k8s.io containers list -q"
@@ -432,14 +433,14 @@ class ContainersTest {
     }
 
     @Test
-    @Order(LATE + 3)
+    @Order(LATE_ORDER + 3)
     void resetRemovesEverythingOfTheNodeAndNothingElse() {
-        String nft = IPTABLES ? "./nft" : "nft";
+        String nft = USES_IPTABLES ? "./nft" : "nft";
         machine.sh(
                         nft
                                 + " add table ip other && iptables -A INPUT -p tcp --dport 7 -j DROP && ip route add blackhole 10.99.0.0/24")
                 .requireSuccess();
-        up.stop();
+        serverProcess.stop();
         assertThat(machine.leftovers()).isNotEmpty();
         assertThat(machine.davit("node", "reset").requireSuccess()).startsWith("Removed");
         eventually(() -> assertThat(machine.leftovers()).isEmpty());

@@ -22,14 +22,14 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("e2e")
 class NodeOutagesTest {
 
-    private static final int LATE = Order.DEFAULT + 1;
-    private static final String TASKS = "ctr -a containerd.sock -n k8s.io tasks list | sort";
+    private static final int LATE_ORDER = Order.DEFAULT + 1;
+    private static final String LIST_TASKS_COMMAND = "ctr -a containerd.sock -n k8s.io tasks list | sort";
 
     @TempDir
     static Path folder;
 
     private static TestMachine machine;
-    private static Daemon up;
+    private static Daemon serverProcess;
 
     @BeforeAll
     static void start() throws Exception {
@@ -39,8 +39,8 @@ class NodeOutagesTest {
         configureBridge("87-podman-bridge", "podman", "10.88.0.0/16");
         machine.sh("mkdir .davit && mount -t tmpfs -o size=400m,mode=700 tmpfs .davit")
                 .requireSuccess();
-        up = machine.startNode("up", "--runtime=containerd", "--eviction-hard=nodefs.available<50%");
-        up.awaitLine("Node one is ready");
+        serverProcess = machine.startNode("up", "--runtime=containerd", "--eviction-hard=nodefs.available<50%");
+        serverProcess.awaitLine("Node one is ready");
         start("idle", "true");
     }
 
@@ -124,7 +124,7 @@ class NodeOutagesTest {
     }
 
     @Test
-    @Order(LATE)
+    @Order(LATE_ORDER)
     void podsOfAnotherCniPluginReachDns() throws IOException {
         configureBridge("05-other", "other", "10.89.0.0/16");
         start("bridged", "true");
@@ -133,7 +133,7 @@ class NodeOutagesTest {
     }
 
     @Test
-    @Order(LATE + 1)
+    @Order(LATE_ORDER + 1)
     void onlyThePodsThatFillTheDiskAreEvicted() {
         create("limited", "dd if=/dev/zero of=/tmp/f bs=1M count=6", "resources: {limits: {ephemeral-storage: 5Mi}}");
         eventually(
@@ -148,10 +148,10 @@ class NodeOutagesTest {
     }
 
     @Test
-    @Order(LATE + 2)
-    void anotherDataDirectoryLeavesThePodsAlone() {
-        up.stop();
-        String before = machine.sh(TASKS).requireSuccess();
+    @Order(LATE_ORDER + 2)
+    void upAndResetKeepThePodsOfAnotherDataDirectory() {
+        serverProcess.stop();
+        String before = machine.sh(LIST_TASKS_COMMAND).requireSuccess();
 
         assertThat(machine.davit("up", "--runtime=containerd", "--data=other").output())
                 .contains("use --data " + machine.file(".davit"));
@@ -159,10 +159,12 @@ class NodeOutagesTest {
                 .contains("pods of another data directory");
         machine.sh("umount --recursive .davit").requireSuccess();
         assertThat(machine.davit("up", "--runtime=containerd").output()).contains("davit node reset --force");
-        assertThat(machine.sh(TASKS).requireSuccess()).contains("RUNNING").isEqualTo(before);
+        assertThat(machine.sh(LIST_TASKS_COMMAND).requireSuccess())
+                .contains("RUNNING")
+                .isEqualTo(before);
 
         assertThat(machine.davit("node", "reset", "--force").requireSuccess()).startsWith("Removed");
-        assertThat(machine.sh(TASKS).requireSuccess()).doesNotContain("RUNNING");
+        assertThat(machine.sh(LIST_TASKS_COMMAND).requireSuccess()).doesNotContain("RUNNING");
         assertThat(machine.file("other")).doesNotExist();
         machine.startNode("up", "--runtime=containerd").awaitLine("Node one is ready");
     }

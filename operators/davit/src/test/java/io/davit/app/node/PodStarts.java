@@ -135,17 +135,18 @@ public final class PodStarts {
         config.getDnsConfigBuilder().addServers("10.0.0.10").addSearches("svc.cluster.local");
         config.getLinuxBuilder()
                 .setCgroupParent(System.getenv().getOrDefault("TEST_CGROUP", ""))
-                .setSecurityContext(security.ofSandbox());
+                .setSecurityContext(security.forSandbox());
         PodSandboxConfig sandbox = config.build();
         long start = System.nanoTime();
         String id = cri.runSandbox(sandbox, "");
         cri.sandboxIp(id);
-        CriClient.Image image = cri.image(IMAGE).orElseThrow();
+        CriClient.Image image = cri.imageStatus(IMAGE).orElseThrow();
         var container = ContainerConfig.newBuilder().addAllMounts(mounts).setLogPath(name + ".log");
         container.getMetadataBuilder().setName("c");
         container.getImageBuilder().setImage(image.id());
         var linux = container.getLinuxBuilder();
-        linux.setSecurityContext(security.of(pod.getSpec().getContainers().getFirst(), image, ""));
+        linux.setSecurityContext(
+                security.forContainer(pod.getSpec().getContainers().getFirst(), image, ""));
         linux.getResourcesBuilder().setCpuPeriod(100_000).setCpuShares(2).setOomScoreAdj(1_000);
         String started = cri.createContainer(id, container.build(), sandbox);
         cri.startContainer(started);

@@ -135,7 +135,9 @@ final class TestMachine implements AutoCloseable {
                 "curl",
                 "unshare",
                 "nsenter")) {
-            assertThat(ProcessRunner.find(program)).as(program + " on the PATH").isPresent();
+            assertThat(ProcessRunner.findExecutable(program))
+                    .as(program + " on the PATH")
+                    .isPresent();
         }
         assertThat(Path.of("/usr/lib/cni/ptp")).as("the CNI plugins").exists();
         assertThat(Path.of("/bin/busybox"))

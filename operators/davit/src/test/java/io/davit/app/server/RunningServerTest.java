@@ -49,7 +49,7 @@ public class RunningServerTest {
     void reportsAPortInUseAndReleasesTheDataDirectory() {
         try (RunningServer first = RunningServer.of(inMemory(0, "first"))) {
             int port = first.address().getPort();
-            RunningServer.StartupConfig second = plan(temp.resolve("data"), port, null);
+            RunningServer.StartupConfig second = startupConfig(temp.resolve("data"), port, null);
 
             assertThatThrownBy(() -> RunningServer.of(second))
                     .isInstanceOf(CommandException.class)
@@ -120,14 +120,14 @@ public class RunningServerTest {
     }
 
     private RunningServer.StartupConfig onDisk() {
-        return plan(temp.resolve("data"), 0, null);
+        return startupConfig(temp.resolve("data"), 0, null);
     }
 
     private RunningServer.StartupConfig inMemory(int port, String kubeconfig) {
-        return plan(null, port, temp.resolve(kubeconfig));
+        return startupConfig(null, port, temp.resolve(kubeconfig));
     }
 
-    public static RunningServer.StartupConfig plan(@Nullable Path data, int port, @Nullable Path kubeconfig) {
+    public static RunningServer.StartupConfig startupConfig(@Nullable Path data, int port, @Nullable Path kubeconfig) {
         return new RunningServer.StartupConfig(
                 data,
                 data == null,

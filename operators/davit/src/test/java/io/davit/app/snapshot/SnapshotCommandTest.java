@@ -38,7 +38,7 @@ class SnapshotCommandTest {
         Path data = temp.resolve("data");
         Path snapshot = temp.resolve("snapshot");
         write(data);
-        try (RunningServer runningServer = RunningServer.of(plan(data, false))) {
+        try (RunningServer runningServer = RunningServer.of(startupConfig(data, false))) {
             String kubeconfig = runningServer.kubeconfig().toString();
             assertThat(run("snapshot", "save", snapshot.toString(), "--kubeconfig", kubeconfig))
                     .as(output.toString())
@@ -65,7 +65,7 @@ class SnapshotCommandTest {
     @Test
     void anInMemoryServerHasNothingToSave() {
         Path snapshot = temp.resolve("snapshot");
-        try (RunningServer runningServer = RunningServer.of(plan(temp.resolve("data"), true))) {
+        try (RunningServer runningServer = RunningServer.of(startupConfig(temp.resolve("data"), true))) {
             assertThat(run(
                             "snapshot",
                             "save",
@@ -78,7 +78,7 @@ class SnapshotCommandTest {
         assertThat(snapshot).doesNotExist();
     }
 
-    private static RunningServer.StartupConfig plan(Path data, boolean inMemory) {
+    private static RunningServer.StartupConfig startupConfig(Path data, boolean inMemory) {
         return new RunningServer.StartupConfig(
                 data,
                 inMemory,

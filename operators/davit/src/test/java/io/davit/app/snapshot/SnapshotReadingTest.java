@@ -28,7 +28,7 @@ class SnapshotReadingTest {
 
     @Test
     void countsTheObjectsOfEachResource() throws IOException {
-        assertThat(run("list", recorded("before"))).isZero();
+        assertThat(run("list", recordedSnapshot("before"))).isZero();
         assertThat(output.toString().lines().map(line -> line.replaceAll(" {2,}", " ")))
                 .startsWith("RESOURCE OBJECTS SIZE")
                 .contains("secrets 2 149 B", "(no objects) 1 9 B", "widgets.example.com 1 123 B")
@@ -39,7 +39,7 @@ class SnapshotReadingTest {
 
     @Test
     void listsTheObjectsOfOneResource() throws IOException {
-        assertThat(run("list", recorded("before"), "wg")).isZero();
+        assertThat(run("list", recordedSnapshot("before"), "wg")).isZero();
         assertThat(output.toString()).isEqualToNormalizingNewlines("""
                         NAMESPACE   NAME   REVISION   SIZE
                         default     one    11         123 B
@@ -48,7 +48,7 @@ class SnapshotReadingTest {
 
     @Test
     void printsAnObjectThatCanBeApplied() throws IOException {
-        assertThat(run("get", recorded("before"), "svc", "small", "-n", "golden-suouojs"))
+        assertThat(run("get", recordedSnapshot("before"), "svc", "small", "-n", "golden-suouojs"))
                 .isZero();
         assertThat(output.toString()).isEqualToNormalizingNewlines("""
                         apiVersion: v1
@@ -65,7 +65,7 @@ class SnapshotReadingTest {
 
     @Test
     void hidesValuesOfSecretsUnlessAsked() throws IOException {
-        String file = recorded("before");
+        String file = recordedSnapshot("before");
         assertThat(run("get", file, "secret", "login")).isZero();
         assertThat(output.toString())
                 .contains("password: (hidden)", "--show-secrets prints them")
@@ -76,7 +76,7 @@ class SnapshotReadingTest {
 
     @Test
     void reportsWhyAnObjectCannotBePrinted() throws IOException {
-        String file = recorded("before");
+        String file = recordedSnapshot("before");
         assertThat(run("get", file, "secret", "locked")).isEqualTo(1);
         assertThat(run("get", file, "service", "small")).isEqualTo(1);
         assertThat(run("get", file, "gadget", "small")).isEqualTo(1);
@@ -94,8 +94,8 @@ class SnapshotReadingTest {
 
     @Test
     void diffsTwoSnapshots() throws IOException {
-        String before = recorded("before");
-        String after = recorded("after");
+        String before = recordedSnapshot("before");
+        String after = recordedSnapshot("after");
         assertThat(run("diff", before, after)).isZero();
         assertThat(run("diff", before, after, "widget", "one")).isZero();
         assertThat(output.toString().replace("→", "->")).isEqualToNormalizingNewlines("""
@@ -110,7 +110,7 @@ class SnapshotReadingTest {
 
     @Test
     void verifiesASnapshotOfEtcd() throws IOException {
-        String file = recorded("before");
+        String file = recordedSnapshot("before");
         assertThat(run("verify", file)).isZero();
         assertThat(output.toString().strip()).isEqualTo(file + " is intact, up to revision 11");
         byte[] bytes = Files.readAllBytes(Path.of(file));
@@ -148,7 +148,7 @@ class SnapshotReadingTest {
         assertThat(output.toString()).contains("empty is neither a Davit snapshot nor a Davit data directory");
     }
 
-    private String recorded(String name) throws IOException {
+    private String recordedSnapshot(String name) throws IOException {
         Path file = temp.resolve(name + ".db");
         try (InputStream in =
                 new GZIPInputStream(Objects.requireNonNull(getClass().getResourceAsStream(name + ".db.gz")))) {

@@ -35,7 +35,7 @@ class UpCommandTest {
 
     @Test
     void isUsableWhenReady() {
-        try (RunningServer runningServer = up("--nodes=2");
+        try (RunningServer runningServer = startServer("--nodes=2");
                 KubernetesClient client = client(runningServer)) {
             assertThat(runningServer.awaitReady()).isEmpty();
 
@@ -61,7 +61,7 @@ class UpCommandTest {
 
     @Test
     void serviceAccountAdmissionDoesNotDependOnControllers() {
-        try (RunningServer runningServer = up("--controllers=", "--nodes=0", "--backup-dir=none");
+        try (RunningServer runningServer = startServer("--controllers=", "--nodes=0", "--backup-dir=none");
                 KubernetesClient client = client(runningServer)) {
             assertThat(runningServer.awaitReady()).isEmpty();
             assertThatThrownBy(() -> client.resource(POD).create())
@@ -77,7 +77,8 @@ class UpCommandTest {
 
     @Test
     void aLocalVolumeIsExpandedIfItsClassAllowsIt() {
-        try (RunningServer runningServer = up("--controllers=persistentvolume-binder-controller", "--backup-dir=none");
+        try (RunningServer runningServer =
+                        startServer("--controllers=persistentvolume-binder-controller", "--backup-dir=none");
                 KubernetesClient client = client(runningServer)) {
             assertThat(runningServer.awaitReady()).isEmpty();
             client.storage()
@@ -109,7 +110,7 @@ class UpCommandTest {
         }
     }
 
-    private RunningServer up(String... flags) {
+    private RunningServer startServer(String... flags) {
         UpCommand up = new UpCommand();
         Stream<String> common = Stream.of("--in-memory", "--port=0", "--load-balancer-range=none", "--data=" + data);
         var _ = new CommandLine(up)

@@ -17,7 +17,7 @@ final class BuildDirectory {
     private BuildDirectory() {}
 
     /** Returns the build directory that contains the class, or otherwise {@code .davit} in the working directory. */
-    static Path of(@Nullable Class<?> application) {
+    static Path locate(@Nullable Class<?> application) {
         CodeSource source =
                 application == null ? null : application.getProtectionDomain().getCodeSource();
         if (source != null && source.getLocation().getProtocol().equals("file")) {

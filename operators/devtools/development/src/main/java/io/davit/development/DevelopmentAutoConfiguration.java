@@ -36,7 +36,7 @@ public final class DevelopmentAutoConfiguration {
     DevelopmentServer developmentServer(DevelopmentProperties properties, ConfigurableListableBeanFactory beans) {
         Path directory = Objects.requireNonNullElseGet(
                 properties.directory(),
-                () -> BuildDirectory.of(application(beans)).resolve("davit"));
+                () -> BuildDirectory.locate(applicationClass(beans)).resolve("davit"));
         return DevelopmentServer.getOrStart(directory.toAbsolutePath().normalize(), properties, isReloaded(beans));
     }
 
@@ -60,7 +60,7 @@ public final class DevelopmentAutoConfiguration {
         return loader != null && loader.getClass().getName().startsWith("org.springframework.boot.devtools.");
     }
 
-    private static @Nullable Class<?> application(ConfigurableListableBeanFactory beans) {
+    private static @Nullable Class<?> applicationClass(ConfigurableListableBeanFactory beans) {
         return Arrays.stream(beans.getBeanNamesForAnnotation(SpringBootConfiguration.class))
                 .<@Nullable Class<?>>map(beans::getType)
                 .findFirst()

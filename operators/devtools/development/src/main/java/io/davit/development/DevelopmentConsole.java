@@ -55,8 +55,8 @@ final class DevelopmentConsole implements AutoCloseable {
         KubernetesJson json = new KubernetesJson();
         try (KubernetesClient client = Connections.connect(config, json).build()) {
             ClusterClient api = ClusterClient.of(client, Duration.ofMillis(config.getRequestTimeout()));
-            String name = query.first("name");
-            String text = explain(topic, query.first("namespace"), name, path -> api.open(path))
+            String name = query.firstValue("name");
+            String text = explain(topic, query.firstValue("namespace"), name, path -> api.open(path))
                     .orElseThrow(() -> new ApiException(Reason.NOT_FOUND, Json.quote(name) + " not found"));
             return Json.object().put("text", text);
         }
@@ -65,11 +65,11 @@ final class DevelopmentConsole implements AutoCloseable {
     private Optional<String> explain(String topic, String namespace, String name, ObjectSource.Server server) {
         ObjectSource cluster = ObjectSource.of(server);
         return switch (topic) {
-            case "pod" -> Diagnosis.ofPod(cluster, server, namespace, name);
-            case "node" -> Diagnosis.ofNode(cluster, name);
-            case "claim" -> Diagnosis.ofClaim(cluster, namespace, name);
+            case "pod" -> Diagnosis.diagnosePod(cluster, server, namespace, name);
+            case "node" -> Diagnosis.diagnoseNode(cluster, name);
+            case "claim" -> Diagnosis.diagnosePvc(cluster, namespace, name);
             case "schedule" ->
-                SchedulingExplanation.of(
+                SchedulingExplanation.explain(
                         namespace,
                         name,
                         SchedulerConfiguration.defaults(Scheduler.DEFAULT_SCHEDULER_NAME),

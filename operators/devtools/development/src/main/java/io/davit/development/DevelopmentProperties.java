@@ -24,7 +24,7 @@ record DevelopmentProperties(
         @DefaultValue("1") int nodes,
         @DefaultValue("true") boolean console) {
 
-    static final String ENABLED = "davit.development.enabled";
+    static final String ENABLED_PROPERTY = "davit.development.enabled";
 
     DevelopmentProperties {
         if (nodes < 0) {

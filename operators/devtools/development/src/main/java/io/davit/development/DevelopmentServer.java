@@ -36,8 +36,8 @@ import org.slf4j.LoggerFactory;
 final class DevelopmentServer {
 
     private static final Logger LOG = LoggerFactory.getLogger(DevelopmentServer.class);
-    private static final int TIMEOUT = 60_000;
-    private static final Map<Path, DevelopmentServer> RUNNING = new HashMap<>();
+    private static final int TIMEOUT_MILLIS = 60_000;
+    private static final Map<Path, DevelopmentServer> RUNNING_SERVERS = new HashMap<>();
 
     private final Path directory;
     private final CompactionSchedule compaction;
@@ -46,7 +46,7 @@ final class DevelopmentServer {
     private final CompletableFuture<ControlPlane> controllers;
     private final @Nullable DevelopmentConsole console;
     private boolean outlivesApplication;
-    private boolean announced;
+    private boolean connectionInfoLogged;
 
     private DevelopmentServer(Path directory, DevelopmentProperties properties) {
         this.directory = directory;
@@ -78,7 +78,7 @@ final class DevelopmentServer {
         if (nodes > 0) {
             all.addAll(ControlPlane.workloads());
             all.add(new Scheduler(Scheduler.DEFAULT_SCHEDULER_NAME));
-            all.add(KubeletController.impersonated(KubeletController.defaultNodes(nodes), new SimulatedRuntime()));
+            all.add(KubeletController.withImpersonation(KubeletController.defaultNodes(nodes), new SimulatedRuntime()));
             all.add(new LocalVolumeProvisioner());
         }
         return all;
@@ -90,8 +90,8 @@ final class DevelopmentServer {
      * @param reloaded whether live reload is enabled, so that the server must survive the application context
      */
     static DevelopmentServer getOrStart(Path directory, DevelopmentProperties properties, boolean reloaded) {
-        synchronized (RUNNING) {
-            DevelopmentServer running = RUNNING.computeIfAbsent(directory, path -> start(path, properties));
+        synchronized (RUNNING_SERVERS) {
+            DevelopmentServer running = RUNNING_SERVERS.computeIfAbsent(directory, path -> start(path, properties));
             running.outlivesApplication = reloaded;
             return running;
         }
@@ -100,15 +100,15 @@ final class DevelopmentServer {
     /** Returns a client configuration that tolerates a machine busy with building and starting. */
     Config config() {
         return new ConfigBuilder(Config.fromKubeconfig(kubeconfig.text()))
-                .withConnectionTimeout(TIMEOUT)
-                .withRequestTimeout(TIMEOUT)
+                .withConnectionTimeout(TIMEOUT_MILLIS)
+                .withRequestTimeout(TIMEOUT_MILLIS)
                 .build();
     }
 
     /** Logs, once, how to open the console and connect with kubectl, as soon as the cluster is ready. */
     synchronized void logConnectionInfo() {
-        if (!announced) {
-            announced = true;
+        if (!connectionInfoLogged) {
+            connectionInfoLogged = true;
             List<String> missing = controllers
                     .thenApply(ControlPlane::awaitReady)
                     .exceptionally(neverStarted -> List.of("the controllers"))
@@ -126,9 +126,9 @@ final class DevelopmentServer {
     }
 
     void applicationEnded() {
-        synchronized (RUNNING) {
+        synchronized (RUNNING_SERVERS) {
             if (!outlivesApplication) {
-                RUNNING.remove(directory);
+                RUNNING_SERVERS.remove(directory);
                 if (console != null) {
                     console.close();
                 }

@@ -19,7 +19,7 @@ import org.springframework.util.StringUtils;
 /** Matches if the application runs in development and no cluster is configured. */
 final class OnNoClusterConfiguredCondition extends SpringBootCondition {
 
-    private static final String CLUSTERS = "davit.operator.clusters";
+    private static final String CLUSTERS_PROPERTY = "davit.operator.clusters";
 
     /**
      * The operator and client properties that configure a cluster. The lower-case ones also match environment
@@ -44,7 +44,7 @@ final class OnNoClusterConfiguredCondition extends SpringBootCondition {
         return CLUSTER_PROPERTIES.stream()
                 .filter(each -> StringUtils.hasText(environment.getProperty(each)))
                 .findFirst()
-                .or(() -> clusters(environment))
+                .or(() -> configuredClusters(environment))
                 .or(OnNoClusterConfiguredCondition::serviceAccount)
                 .or(() -> defaultKubeconfig(environment))
                 .map(each -> ConditionOutcome.noMatch(each + " configures a cluster"))
@@ -55,11 +55,11 @@ final class OnNoClusterConfiguredCondition extends SpringBootCondition {
         return loader != null && loader.getClass().getName().startsWith("org.springframework.boot.loader.");
     }
 
-    private static Optional<String> clusters(Environment environment) {
+    private static Optional<String> configuredClusters(Environment environment) {
         return Binder.get(environment)
-                        .bind(CLUSTERS, Bindable.mapOf(String.class, Object.class))
+                        .bind(CLUSTERS_PROPERTY, Bindable.mapOf(String.class, Object.class))
                         .isBound()
-                ? Optional.of(CLUSTERS)
+                ? Optional.of(CLUSTERS_PROPERTY)
                 : Optional.empty();
     }
 
@@ -70,7 +70,8 @@ final class OnNoClusterConfiguredCondition extends SpringBootCondition {
     /** Returns kubectl's default kubeconfig if it exists, unless the embedded server is explicitly enabled. */
     private static Optional<String> defaultKubeconfig(Environment environment) {
         Path file = Path.of(environment.getProperty("user.home", ""), ".kube", "config");
-        return environment.getProperty(DevelopmentProperties.ENABLED, Boolean.class, false) || !Files.exists(file)
+        return environment.getProperty(DevelopmentProperties.ENABLED_PROPERTY, Boolean.class, false)
+                        || !Files.exists(file)
                 ? Optional.empty()
                 : Optional.of(file.toString());
     }

@@ -264,8 +264,8 @@ class DevelopmentAutoConfigurationTest {
 
     @Test
     void writesTheKubeconfigToTheBuildDirectory() throws IOException {
-        assertThat(BuildDirectory.of(Boats.class).resolve("test-classes")).isDirectory();
-        assertThat(BuildDirectory.of(null)).isEqualTo(Path.of(".davit").toAbsolutePath());
+        assertThat(BuildDirectory.locate(Boats.class).resolve("test-classes")).isDirectory();
+        assertThat(BuildDirectory.locate(null)).isEqualTo(Path.of(".davit").toAbsolutePath());
     }
 
     private static CustomResourceDefinition getCrd(KubernetesClient client) {

@@ -70,9 +70,9 @@ final class ApiServer implements AutoCloseable {
 
     /** Creates a namespace in which pods are admitted at once. */
     Namespace createNamespace(String name) {
-        require("POST", "/api/v1/namespaces", Json.of("{'metadata': {'name': '%s'}}", name));
+        sendOrFail("POST", "/api/v1/namespaces", Json.parseFormatted("{'metadata': {'name': '%s'}}", name));
         String accounts = "/api/v1/namespaces/" + name + "/serviceaccounts";
-        assertThat(send("POST", accounts, Json.of("{'metadata': {'name': 'default'}}"))
+        assertThat(send("POST", accounts, Json.parseFormatted("{'metadata': {'name': 'default'}}"))
                         .code())
                 .isIn(201, 409);
         return namespace(name);
@@ -80,11 +80,11 @@ final class ApiServer implements AutoCloseable {
 
     /** Registers a node that is tainted only as its spec says. */
     void createNode(ObjectNode node) {
-        require("POST", "/api/v1/nodes", node);
-        require("PATCH", "/api/v1/nodes/" + Json.name(node), node);
+        sendOrFail("POST", "/api/v1/nodes", node);
+        sendOrFail("PATCH", "/api/v1/nodes/" + Json.name(node), node);
     }
 
-    void require(String method, String path, ObjectNode body) {
+    void sendOrFail(String method, String path, ObjectNode body) {
         HttpResponse<String> response = send(method, path, body);
         assertThat(response.isSuccessful())
                 .as("%s %s: %s", method, path, response.body())

@@ -31,7 +31,7 @@ record Comparison(Namespace davit, Namespace kubernetes, LongSupplier clock, Dur
         StringBuilder report = new StringBuilder();
         for (Step step : steps) {
             report.append("  ").append(step).append('\n');
-            if (!apply(step, report)) {
+            if (!applyStep(step, report)) {
                 report.append(isStableFor(timeout, davit) ? "" : "Davit has not settled\n");
                 report.append(isStableFor(timeout, kubernetes) ? "" : "Kubernetes has not settled\n");
                 return Optional.of(report + davit.snapshot().differences(kubernetes.snapshot()));
@@ -40,7 +40,7 @@ record Comparison(Namespace davit, Namespace kubernetes, LongSupplier clock, Dur
         return Optional.empty();
     }
 
-    private boolean apply(Step step, StringBuilder report) {
+    private boolean applyStep(Step step, StringBuilder report) {
         return switch (step) {
             case Step.Request request -> {
                 HttpResponse<String> expected = send(kubernetes, request);
@@ -48,9 +48,9 @@ record Comparison(Namespace davit, Namespace kubernetes, LongSupplier clock, Dur
                 if (!expected.isSuccessful() || !actual.isSuccessful()) {
                     report.append("    Davit: %d, Kubernetes: %d%n".formatted(actual.code(), expected.code()));
                 }
-                yield settle() && actual.isSuccessful() == expected.isSuccessful();
+                yield awaitConvergence() && actual.isSuccessful() == expected.isSuccessful();
             }
-            case Step.Sync sync -> sync(sync.rounds());
+            case Step.Sync sync -> syncKubelets(sync.rounds());
             case Step.OnPod onPod -> onPod(onPod);
         };
     }
@@ -59,18 +59,18 @@ record Comparison(Namespace davit, Namespace kubernetes, LongSupplier clock, Dur
         String subpath = switch (request.kind()) {
             case EndpointSlice -> "";
             case Pod -> "?labelSelector=%21app";
-            default -> request.method().equals("POST") ? "" : "/" + Sequence.NAME;
+            default -> request.method().equals("POST") ? "" : "/" + ScenarioGenerator.NAME;
         };
         return namespace.send(request.method(), request.kind(), subpath, request.body());
     }
 
-    private boolean sync(int rounds) {
+    private boolean syncKubelets(int rounds) {
         for (int round = 0; round < rounds; round++) {
             boolean changed = new Kubelet(kubernetes).sync();
             if (!new Kubelet(davit).sync() && !changed) {
                 break;
             }
-            if (!settle()) {
+            if (!awaitConvergence()) {
                 return false;
             }
         }
@@ -87,13 +87,13 @@ record Comparison(Namespace davit, Namespace kubernetes, LongSupplier clock, Dur
         for (int i = 0; i < both.size(); i++) {
             List<ObjectNode> active = pods.get(i);
             if (!active.isEmpty()) {
-                action(step.event(), both.get(i)).accept(active.get(step.choice() % active.size()));
+                podAction(step.event(), both.get(i)).accept(active.get(step.choice() % active.size()));
             }
         }
-        return settle();
+        return awaitConvergence();
     }
 
-    private static Consumer<ObjectNode> action(Step.PodEvent event, Namespace namespace) {
+    private static Consumer<ObjectNode> podAction(Step.PodEvent event, Namespace namespace) {
         Kubelet kubelet = new Kubelet(namespace);
         return switch (event) {
             case SUCCEEDS -> pod -> kubelet.exit(pod, 0);
@@ -104,31 +104,32 @@ record Comparison(Namespace davit, Namespace kubernetes, LongSupplier clock, Dur
             case IS_DELETED ->
                 pod -> {
                     // A Job's backoff begins when the pod became unready, which is long ago.
-                    if (Json.text(pod, "/metadata/ownerReferences/0/kind").equals("Job")) {
+                    if (Json.textAt(pod, "/metadata/ownerReferences/0/kind").equals("Job")) {
                         kubelet.failReadinessProbe(pod);
                     }
-                    namespace.send("DELETE", Kind.Pod, "/" + Json.name(pod), Json.of("{}"));
+                    namespace.send("DELETE", Kind.Pod, "/" + Json.name(pod), Json.parseFormatted("{}"));
                 };
             case LOSES_ITS_LABEL ->
                 pod -> namespace.send(
                         "PATCH",
                         Kind.Pod,
                         "/" + Json.name(pod),
-                        Json.of("{'metadata': {'labels': {'app': null, 'batch.kubernetes.io/controller-uid': null}}}"));
+                        Json.parseFormatted(
+                                "{'metadata': {'labels': {'app': null, 'batch.kubernetes.io/controller-uid': null}}}"));
         };
     }
 
     /** Waits for the controllers, and returns whether the states are equal. */
-    private boolean settle() {
-        if (settle(RESYNC_AFTER)) {
+    private boolean awaitConvergence() {
+        if (awaitConvergence(RESYNC_AFTER)) {
             return true;
         }
         resync(Kind.StatefulSet);
         resync(Kind.Service);
-        return settle(timeout);
+        return awaitConvergence(timeout);
     }
 
-    private boolean settle(Duration limit) {
+    private boolean awaitConvergence(Duration limit) {
         try {
             await().pollInSameThread()
                     .dontCatchUncaughtExceptions()
@@ -148,8 +149,8 @@ record Comparison(Namespace davit, Namespace kubernetes, LongSupplier clock, Dur
      */
     private void resync(Kind kind) {
         for (String value : List.of("'true'", "null")) {
-            ObjectNode patch = Json.of("{'metadata': {'labels': {'resync': %s}}}", value);
-            kubernetes.send("PATCH", kind, "/" + Sequence.NAME, patch);
+            ObjectNode patch = Json.parseFormatted("{'metadata': {'labels': {'resync': %s}}}", value);
+            kubernetes.send("PATCH", kind, "/" + ScenarioGenerator.NAME, patch);
         }
     }
 
@@ -173,7 +174,7 @@ record Comparison(Namespace davit, Namespace kubernetes, LongSupplier clock, Dur
         return Stream.of(davit, kubernetes)
                 .flatMap(namespace ->
                         namespace.list(namespace.list(Kind.DaemonSet).isEmpty() ? Kind.ReplicaSet : Kind.Pod).stream())
-                .anyMatch(set -> Instant.parse(Json.text(set, "/metadata/creationTimestamp"))
+                .anyMatch(set -> Instant.parse(Json.textAt(set, "/metadata/creationTimestamp"))
                         .isAfter(limit));
     }
 }

@@ -54,7 +54,7 @@ final class ControlPlanes {
         RunningCommand davit = Checkout.terminal()
                 .start(
                         "exec %s up --data %s --port 0 --nodes 0 --no-console --load-balancer-range none --backup-dir none --controllers %s"
-                                .formatted(Checkout.DAVIT, quote(directory.resolve("davit")), controllers));
+                                .formatted(Checkout.DAVIT_COMMAND, quote(directory.resolve("davit")), controllers));
         try {
             davit.awaitLine("export KUBECONFIG");
             return davit;
@@ -82,6 +82,6 @@ final class ControlPlanes {
     }
 
     private String controlPlaneCommand(String verb) {
-        return Checkout.script("control-plane") + " " + verb + " " + quote(directory.resolve("kubernetes"));
+        return Checkout.scriptPath("control-plane") + " " + verb + " " + quote(directory.resolve("kubernetes"));
     }
 }

@@ -34,7 +34,7 @@ class DifferentialIT {
             try (ApiServer davit = new ApiServer(planes.davitKubeconfig());
                     ApiServer kubernetes = new ApiServer(planes.kubernetesKubeconfig())) {
                 takeover.verify(davit);
-                Sequence.nodes().forEach(kubernetes::createNode);
+                ScenarioGenerator.nodes().forEach(kubernetes::createNode);
                 try (Heartbeat first = new Heartbeat(davit);
                         Heartbeat second = new Heartbeat(kubernetes)) {
                     LongSupplier clock = () -> Math.min(first.confirmed(), second.confirmed());
@@ -48,7 +48,7 @@ class DifferentialIT {
 
     /** Controllers race with each other, in Kubernetes too. A difference counts only if slower runs have it as well. */
     private static Map<Long, String> differences(ApiServer davit, ApiServer kubernetes, LongSupplier clock) {
-        List<Long> seeds = seeds(System.getProperty("davit.seeds", "1-8"));
+        List<Long> seeds = parseSeeds(System.getProperty("davit.seeds", "1-8"));
         Map<Long, String> differences = new TreeMap<>();
         for (Timing pace : Timing.values()) {
             differences.clear();
@@ -82,19 +82,19 @@ class DifferentialIT {
     }
 
     private static Optional<String> compare(
-            ApiServer davit, ApiServer kubernetes, LongSupplier clock, long seed, Timing pace) {
-        String name = "seed-" + seed + "-" + pace.ordinal();
+            ApiServer davit, ApiServer kubernetes, LongSupplier clock, long seed, Timing timing) {
+        String name = "seed-" + seed + "-" + timing.ordinal();
         return new Comparison(
                         davit.createNamespace(name),
                         kubernetes.createNamespace(name),
                         clock,
-                        pace.stablePeriod,
-                        pace.timeout)
-                .run(Sequence.of(seed))
+                        timing.stablePeriod,
+                        timing.timeout)
+                .run(ScenarioGenerator.generateSteps(seed))
                 .map(difference -> "%nseed %d%n%s%n".formatted(seed, difference));
     }
 
-    static List<Long> seeds(String ranges) {
+    static List<Long> parseSeeds(String ranges) {
         return Arrays.stream(ranges.split(",", -1))
                 .map(range -> range.split("-", 2))
                 .flatMapToLong(

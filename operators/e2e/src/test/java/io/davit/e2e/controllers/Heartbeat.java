@@ -22,7 +22,7 @@ final class Heartbeat implements AutoCloseable {
     @SuppressWarnings("FutureReturnValueIgnored")
     Heartbeat(ApiServer server) {
         namespace = server.createNamespace(NAME);
-        server.require("POST", Kind.ReplicaSet.path(NAME), Json.of("""
+        server.sendOrFail("POST", Kind.ReplicaSet.path(NAME), Json.parseFormatted("""
                 {'metadata': {'name': '%s'}, 'spec': {'replicas': 0, 'selector': {'matchLabels': {'a': 'b'}},
                  'template': {'metadata': {'labels': {'a': 'b'}}, 'spec': {'containers': [{'name': 'app', 'image': 'app'}]}}}}
                 """, NAME));
@@ -34,8 +34,11 @@ final class Heartbeat implements AutoCloseable {
                 .anyMatch(set -> set.at("/status/observedGeneration").asInt(0) == generation)) {
             confirmed = sent;
             sent = System.nanoTime();
-            namespace.require(
-                    "PATCH", Kind.ReplicaSet, "/" + NAME, Json.of("{'spec': {'minReadySeconds': %d}}", generation++));
+            namespace.sendOrFail(
+                    "PATCH",
+                    Kind.ReplicaSet,
+                    "/" + NAME,
+                    Json.parseFormatted("{'spec': {'minReadySeconds': %d}}", generation++));
         }
     }
 

@@ -13,21 +13,21 @@ final class Json {
 
     /** Parses formatted JSON in which single quotes stand for double quotes. */
     @SuppressWarnings("AnnotateFormatMethod")
-    static ObjectNode of(String format, Object... arguments) {
+    static ObjectNode parseFormatted(String format, Object... arguments) {
         return (ObjectNode) MAPPER.readTree(format.formatted(arguments).replace('\'', '"'));
     }
 
     /** The string at a JSON pointer; empty if there is none. */
-    static String text(JsonNode object, String pointer) {
+    static String textAt(JsonNode object, String pointer) {
         return object.at(pointer).asString("");
     }
 
     static String name(JsonNode object) {
-        return text(object, "/metadata/name");
+        return textAt(object, "/metadata/name");
     }
 
     static Kind kind(JsonNode object) {
-        return Kind.valueOf(text(object, "/kind"));
+        return Kind.valueOf(textAt(object, "/kind"));
     }
 
     static boolean isTerminating(JsonNode object) {

@@ -18,7 +18,7 @@ final class Kubelet {
 
     static final String LONG_AGO = "2020-01-01T00:00:00Z";
 
-    private static final AtomicInteger ADDRESSES = new AtomicInteger();
+    private static final AtomicInteger POD_IP_COUNTER = new AtomicInteger();
 
     private final Namespace namespace;
 
@@ -45,16 +45,16 @@ final class Kubelet {
             return pod.at("/metadata/deletionGracePeriodSeconds").asInt(0) > 0;
         }
         return isActive(pod)
-                && !(Json.text(pod, "/status/conditions/0/lastTransitionTime").equals(LONG_AGO)
-                        && Json.text(pod, "/status/conditions/0/status").equals(isBroken(pod) ? "False" : "True"));
+                && !(Json.textAt(pod, "/status/conditions/0/lastTransitionTime").equals(LONG_AGO)
+                        && Json.textAt(pod, "/status/conditions/0/status").equals(isBroken(pod) ? "False" : "True"));
     }
 
     static boolean isActive(JsonNode pod) {
-        return !Json.isTerminating(pod) && List.of("Pending", "Running").contains(Json.text(pod, "/status/phase"));
+        return !Json.isTerminating(pod) && List.of("Pending", "Running").contains(Json.textAt(pod, "/status/phase"));
     }
 
     private static boolean isBroken(JsonNode pod) {
-        return Json.text(pod, "/spec/containers/0/image").startsWith(BROKEN_IMAGE);
+        return Json.textAt(pod, "/spec/containers/0/image").startsWith(BROKEN_IMAGE);
     }
 
     void failReadinessProbe(JsonNode pod) {
@@ -68,40 +68,40 @@ final class Kubelet {
 
     private void reportStatus(JsonNode pod, boolean ready, String since) {
         if (!pod.path("spec").has("nodeName")) {
-            ObjectNode binding = Json.of(
-                    "{'metadata': {'name': '%s'}, 'target': {'name': '%s'}}", Json.name(pod), Snapshot.node(pod));
+            ObjectNode binding = Json.parseFormatted(
+                    "{'metadata': {'name': '%s'}, 'target': {'name': '%s'}}", Json.name(pod), Snapshot.nodeName(pod));
             send("POST", pod, "/binding", binding);
         }
-        ObjectNode status = status("Running", ready, since);
+        ObjectNode status = podStatus("Running", ready, since);
         if (!pod.path("status").has("podIP")) {
             // Only the controllers read this address, which is in the range for benchmarks. Nothing connects to it.
-            int number = ADDRESSES.incrementAndGet();
+            int number = POD_IP_COUNTER.incrementAndGet();
             String address = "198.18.%d.%d".formatted(number / 250 % 250, number % 250 + 1);
-            status.setAll(Json.of("{'podIP': '%s', 'podIPs': [{'ip': '%s'}]}", address, address));
+            status.setAll(Json.parseFormatted("{'podIP': '%s', 'podIPs': [{'ip': '%s'}]}", address, address));
         }
-        send("PATCH", pod, "/status", Json.of("{'status': %s}", status));
+        send("PATCH", pod, "/status", Json.parseFormatted("{'status': %s}", status));
     }
 
     void exit(JsonNode pod, int code) {
-        ObjectNode status = status(code == 0 ? "Succeeded" : "Failed", false, LONG_AGO);
+        ObjectNode status = podStatus(code == 0 ? "Succeeded" : "Failed", false, LONG_AGO);
         status.putArray("containerStatuses")
-                .add(Json.of(
+                .add(Json.parseFormatted(
                         "{'name': 'app', 'image': 'app', 'imageID': '', 'ready': false, 'restartCount': 0,"
                                 + " 'state': {'terminated': {'exitCode': %d, 'finishedAt': '%s'}}}",
                         code, LONG_AGO));
-        send("PATCH", pod, "/status", Json.of("{'status': %s}", status));
+        send("PATCH", pod, "/status", Json.parseFormatted("{'status': %s}", status));
     }
 
     private void remove(JsonNode pod) {
         if (pod.path("metadata").has("finalizers")) {
             exit(pod, 143);
         }
-        String uid = Json.text(pod, "/metadata/uid");
-        send("DELETE", pod, "", Json.of("{'gracePeriodSeconds': 0, 'preconditions': {'uid': '%s'}}", uid));
+        String uid = Json.textAt(pod, "/metadata/uid");
+        send("DELETE", pod, "", Json.parseFormatted("{'gracePeriodSeconds': 0, 'preconditions': {'uid': '%s'}}", uid));
     }
 
-    private static ObjectNode status(String phase, boolean ready, String since) {
-        return Json.of(
+    private static ObjectNode podStatus(String phase, boolean ready, String since) {
+        return Json.parseFormatted(
                 "{'phase': '%s', 'conditions': [{'type': 'Ready', 'status': '%s', 'lastTransitionTime': '%s'}]}",
                 phase, ready ? "True" : "False", since);
     }

@@ -24,7 +24,7 @@ final class Namespace {
     }
 
     synchronized void observe(ObjectNode object) {
-        objectsByUid.put(Json.text(object, "/metadata/uid"), object);
+        objectsByUid.put(Json.textAt(object, "/metadata/uid"), object);
         markChanged();
     }
 
@@ -59,8 +59,8 @@ final class Namespace {
         return snapshot;
     }
 
-    void require(String method, Kind kind, String subpath, ObjectNode body) {
-        server.require(method, kind.path(name) + subpath, body);
+    void sendOrFail(String method, Kind kind, String subpath, ObjectNode body) {
+        server.sendOrFail(method, kind.path(name) + subpath, body);
     }
 
     /** @param subpath follows the path of the collection, such as {@code /web/status} */

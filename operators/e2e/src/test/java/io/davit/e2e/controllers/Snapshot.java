@@ -1,6 +1,6 @@
 package io.davit.e2e.controllers;
 
-import static io.davit.e2e.controllers.Json.text;
+import static io.davit.e2e.controllers.Json.textAt;
 import static java.util.stream.Collectors.groupingBy;
 import static java.util.stream.Collectors.joining;
 
@@ -22,7 +22,7 @@ import tools.jackson.databind.node.StringNode;
 /** The objects of a namespace, without what differs between two correct control planes: UIDs, times, hashes, generated names and the order of lists. */
 final class Snapshot {
 
-    private static final Set<String> IGNORED = Set.of(
+    private static final Set<String> IGNORED_FIELDS = Set.of(
             "uid",
             "namespace",
             "resourceVersion",
@@ -36,14 +36,14 @@ final class Snapshot {
             "clusterIP",
             "clusterIPs",
             "endpoints.kubernetes.io/last-change-trigger-time");
-    private static final Set<String> ONLY_PRESENCE = Set.of(
+    private static final Set<String> PRESENCE_ONLY_FIELDS = Set.of(
             "deletionTimestamp", "startTime", "completionTime", "controller-uid", "batch.kubernetes.io/controller-uid");
 
     /** Which of these reasons a rollout in progress has depends on how the controller's informers interleave. */
     private static final Set<String> IN_PROGRESS =
             Set.of("NewReplicaSetCreated", "FoundNewReplicaSet", "ReplicaSetUpdated", "DeploymentResumed");
 
-    private static final String IMAGE = "/spec/containers/0/image";
+    private static final String IMAGE_POINTER = "/spec/containers/0/image";
     private static final int MAX_DIFFERENCES = 20;
 
     private final List<ObjectNode> objects;
@@ -55,8 +55,8 @@ final class Snapshot {
 
     /** @param deletedPods the endpoints of a Service that has lost its selector still refer to them */
     Snapshot(List<ObjectNode> all, List<ObjectNode> deletedPods) {
-        deletedPods.forEach(this::alias);
-        all.forEach(this::alias);
+        deletedPods.forEach(this::registerAlias);
+        all.forEach(this::registerAlias);
         // Kubernetes creates the revision of a terminating StatefulSet again when the garbage collector has deleted it.
         boolean terminating =
                 all.stream().anyMatch(object -> Json.kind(object) == Kind.StatefulSet && Json.isTerminating(object));
@@ -70,7 +70,7 @@ final class Snapshot {
         normalized.entrySet().stream()
                 .sorted(Map.Entry.comparingByValue(Comparator.comparing(JsonNode::toString)))
                 .forEach(entry -> {
-                    String name = text(entry.getValue(), "/kind") + " " + Json.name(entry.getValue());
+                    String name = textAt(entry.getValue(), "/kind") + " " + Json.name(entry.getValue());
                     String key = name + " #" + occurrences.merge(name, 1, Integer::sum);
                     flatten(key + " ", entry.getValue());
                     keys.put(entry.getKey(), key);
@@ -86,10 +86,10 @@ final class Snapshot {
     }
 
     /** The node that a pod is bound to, or that its DaemonSet has chosen. */
-    static String node(JsonNode pod) {
+    static String nodeName(JsonNode pod) {
         return pod.path("spec").has("nodeName")
-                ? text(pod, "/spec/nodeName")
-                : text(
+                ? textAt(pod, "/spec/nodeName")
+                : textAt(
                         pod,
                         "/spec/affinity/nodeAffinity/requiredDuringSchedulingIgnoredDuringExecution"
                                 + "/nodeSelectorTerms/0/matchFields/0/values/0");
@@ -105,8 +105,8 @@ final class Snapshot {
             if (Json.isTerminating(object)) {
                 return !object.at("/metadata/finalizers").toString().contains("orphan");
             }
-            if (text(object, "/metadata/ownerReferences/0/kind").equals("DaemonSet")
-                    && text(object, "/status/phase").equals("Failed")) {
+            if (textAt(object, "/metadata/ownerReferences/0/kind").equals("DaemonSet")
+                    && textAt(object, "/status/phase").equals("Failed")) {
                 return false;
             }
             return !Json.kind(object).group().equals("apps")
@@ -136,10 +136,10 @@ final class Snapshot {
         return objects.stream()
                 .map(object -> Stream.of(
                                 keys.get(object),
-                                text(object, IMAGE),
-                                text(object, "/spec/replicas"),
-                                text(object, "/status/phase"),
-                                Json.kind(object) == Kind.Pod ? text(object, "/status/conditions/0/status") : "",
+                                textAt(object, IMAGE_POINTER),
+                                textAt(object, "/spec/replicas"),
+                                textAt(object, "/status/phase"),
+                                Json.kind(object) == Kind.Pod ? textAt(object, "/status/conditions/0/status") : "",
                                 Json.isTerminating(object) ? "terminating" : "")
                         .filter(part -> !part.isEmpty())
                         .collect(joining(" ")))
@@ -148,24 +148,25 @@ final class Snapshot {
     }
 
     /** Replaces a hash with the image of its template, a generated name with its prefix, and an address with the name of its pod. */
-    private void alias(ObjectNode object) {
+    private void registerAlias(ObjectNode object) {
         String name = Json.name(object);
-        String prefix = text(object, "/metadata/generateName");
+        String prefix = textAt(object, "/metadata/generateName");
         String hash = name.substring(name.lastIndexOf('-') + 1);
         switch (Json.kind(object)) {
-            case ReplicaSet -> aliases.put(hash, text(object, "/spec/template" + IMAGE));
-            case ControllerRevision -> aliases.put(hash, text(object, "/data/spec/template" + IMAGE));
+            case ReplicaSet -> aliases.put(hash, textAt(object, "/spec/template" + IMAGE_POINTER));
+            case ControllerRevision -> aliases.put(hash, textAt(object, "/data/spec/template" + IMAGE_POINTER));
             default -> {
                 if (object.path("status").has("podIP")) {
-                    podsByAddress.put(text(object, "/status/podIP"), name);
+                    podsByAddress.put(textAt(object, "/status/podIP"), name);
                 }
                 if (!prefix.isEmpty() && name.length() == prefix.length() + 5) {
                     aliases.put(name, prefix + "*");
                 }
-                String revision = text(object, "/metadata/labels/pod-template-hash")
-                        + text(object, "/metadata/labels/controller-revision-hash");
+                String revision = textAt(object, "/metadata/labels/pod-template-hash")
+                        + textAt(object, "/metadata/labels/controller-revision-hash");
                 if (!revision.isEmpty()) {
-                    aliases.putIfAbsent(revision.substring(revision.lastIndexOf('-') + 1), text(object, IMAGE));
+                    aliases.putIfAbsent(
+                            revision.substring(revision.lastIndexOf('-') + 1), textAt(object, IMAGE_POINTER));
                 }
             }
         }
@@ -183,7 +184,7 @@ final class Snapshot {
             case Deployment ->
                 object.at("/status/conditions")
                         .valueStream()
-                        .filter(condition -> IN_PROGRESS.contains(text(condition, "/reason")))
+                        .filter(condition -> IN_PROGRESS.contains(textAt(condition, "/reason")))
                         .forEach(condition ->
                                 ((ObjectNode) condition).retain("type").put("reason", "in progress"));
             // Davit also puts the label of StatefulSet revisions on those of DaemonSets, as its first releases did.
@@ -203,7 +204,8 @@ final class Snapshot {
                 // The one time that matters: it decides whether a ready pod is available.
                 object.put(
                         "readyLongAgo",
-                        text(object, "/status/conditions/0/lastTransitionTime").equals(Kubelet.LONG_AGO));
+                        textAt(object, "/status/conditions/0/lastTransitionTime")
+                                .equals(Kubelet.LONG_AGO));
                 // A DaemonSet replaces outdated pods in any order, whichever revision they have.
                 if (object.at("/metadata/labels").has("pod-template-generation") && isOutdated(object)) {
                     object.withObject("/metadata/labels").retain("app");
@@ -217,7 +219,8 @@ final class Snapshot {
 
     private boolean isOutdated(JsonNode pod) {
         return objects.stream()
-                .noneMatch(owner -> text(owner, "/spec/template" + IMAGE).equals(text(pod, IMAGE)));
+                .noneMatch(
+                        owner -> textAt(owner, "/spec/template" + IMAGE_POINTER).equals(textAt(pod, IMAGE_POINTER)));
     }
 
     /** The nodes of a pool are interchangeable, but which selected pods share a node matters. */
@@ -225,7 +228,7 @@ final class Snapshot {
         normalized.keySet().stream()
                 .filter(object -> object.at("/metadata/labels").has("pod-template-generation"))
                 .filter(pod -> pod.at("/metadata/labels").has("app"))
-                .collect(groupingBy(Snapshot::node))
+                .collect(groupingBy(Snapshot::nodeName))
                 .values()
                 .forEach(pods -> {
                     int digest = pods.stream()
@@ -258,9 +261,9 @@ final class Snapshot {
         ObjectNode sorted = Json.MAPPER.createObjectNode();
         for (String name : new TreeSet<>(node.propertyNames())) {
             JsonNode value = node.path(name);
-            if (ONLY_PRESENCE.contains(name)) {
+            if (PRESENCE_ONLY_FIELDS.contains(name)) {
                 sorted.put(name, "present");
-            } else if (!IGNORED.contains(name) && !value.isNull() && !(value.isArray() && value.isEmpty())) {
+            } else if (!IGNORED_FIELDS.contains(name) && !value.isNull() && !(value.isArray() && value.isEmpty())) {
                 sorted.set(name, normalize(value));
             }
         }

@@ -15,16 +15,16 @@ import tools.jackson.databind.node.ObjectNode;
 /**
  * Workloads that kube-controller-manager has rolled out on Davit's API server. Davit's controllers must take them over as they are.
  *
- * @param created the names, by UID, of the pods, ReplicaSets and ControllerRevisions
+ * @param originalDependents the names, by UID, of the pods, ReplicaSets and ControllerRevisions
  */
-record Takeover(Map<String, String> created) {
+record Takeover(Map<String, String> originalDependents) {
 
     private static final String NAMESPACE = "takeover";
-    private static final List<Kind> WORKLOADS = List.of(Kind.Deployment, Kind.StatefulSet, Kind.DaemonSet);
+    private static final List<Kind> WORKLOAD_KINDS = List.of(Kind.Deployment, Kind.StatefulSet, Kind.DaemonSet);
     private static final Duration TIMEOUT = Duration.ofMinutes(2);
 
     /** Has fields that the two serialize differently: defaults, quantities, empty objects and escaped characters. */
-    private static final String WORKLOAD = """
+    private static final String WORKLOAD_TEMPLATE = """
             {'metadata': {'name': '%1$s'}, 'spec': {'selector': {'matchLabels': {'app': '%1$s'}}, 'template': {
               'metadata': {'labels': {'app': '%1$s'}, 'annotations': {'note': '<a> & b'}},
               'spec': {'nodeName': 'node-a1', 'serviceAccountName': 'default', 'nodeSelector': {},
@@ -39,12 +39,12 @@ record Takeover(Map<String, String> created) {
         try (RunningCommand _ = planes.startDavitWithoutWorkloadControllers();
                 RunningCommand _ = planes.startControllerManager();
                 ApiServer davit = new ApiServer(planes.davitKubeconfig())) {
-            Sequence.nodes().forEach(davit::createNode);
+            ScenarioGenerator.nodes().forEach(davit::createNode);
             Namespace namespace = davit.createNamespace(NAMESPACE);
-            for (Kind kind : WORKLOADS) {
-                davit.require("POST", kind.path(NAMESPACE), Json.of(WORKLOAD, kind.plural()));
+            for (Kind kind : WORKLOAD_KINDS) {
+                davit.sendOrFail("POST", kind.path(NAMESPACE), Json.parseFormatted(WORKLOAD_TEMPLATE, kind.plural()));
             }
-            await().atMost(TIMEOUT).until(() -> namespace.list(Kind.Pod).size() == WORKLOADS.size());
+            await().atMost(TIMEOUT).until(() -> namespace.list(Kind.Pod).size() == WORKLOAD_KINDS.size());
             new Kubelet(namespace).sync();
             await().atMost(TIMEOUT).until(() -> isRolledOut(namespace, 1));
             return new Takeover(dependents(namespace));
@@ -54,20 +54,20 @@ record Takeover(Map<String, String> created) {
     void verify(ApiServer davit) {
         Namespace namespace = davit.namespace(NAMESPACE);
         // The new generation shows when Davit's controllers have reconciled a workload.
-        for (Kind kind : WORKLOADS) {
-            davit.require(
+        for (Kind kind : WORKLOAD_KINDS) {
+            davit.sendOrFail(
                     "PATCH",
                     kind.path(NAMESPACE) + "/" + kind.plural(),
-                    Json.of("{'spec': {'revisionHistoryLimit': 5}}"));
+                    Json.parseFormatted("{'spec': {'revisionHistoryLimit': 5}}"));
         }
         await().atMost(TIMEOUT).untilAsserted(() -> {
-            assertThat(dependents(namespace)).isEqualTo(created);
+            assertThat(dependents(namespace)).isEqualTo(originalDependents);
             assertThat(isRolledOut(namespace, 2)).isTrue();
         });
     }
 
     private static boolean isRolledOut(Namespace namespace, int generation) {
-        return WORKLOADS.stream()
+        return WORKLOAD_KINDS.stream()
                 .allMatch(kind -> namespace.list(kind).stream()
                         .map(workload -> workload.path("status"))
                         .anyMatch(status -> status.path("observedGeneration").asInt(0) == generation
@@ -83,6 +83,6 @@ record Takeover(Map<String, String> created) {
         return Stream.of(Kind.Pod, Kind.ReplicaSet, Kind.ControllerRevision)
                 .<ObjectNode>flatMap(kind -> namespace.list(kind).stream())
                 .filter(object -> !Json.isTerminating(object))
-                .collect(Collectors.toMap(object -> Json.text(object, "/metadata/uid"), Json::name));
+                .collect(Collectors.toMap(object -> Json.textAt(object, "/metadata/uid"), Json::name));
     }
 }

@@ -21,28 +21,29 @@ import org.junit.jupiter.api.io.TempDir;
 class ApiServerComparisonIT {
 
     /** Debian's Python, which has PyYAML from {@code .ci/install}. */
-    private static final String APIDIFF = "/usr/bin/python3 -B operators/e2e/src/test/python/apidiff";
+    private static final String APIDIFF_COMMAND = "/usr/bin/python3 -B operators/e2e/src/test/python/apidiff";
 
-    private static final String CONTROLLERS = "--controllers=serviceaccount-controller";
+    private static final String CONTROLLERS_FLAG = "--controllers=serviceaccount-controller";
 
     @Test
     void respondsAsKubeApiserverDoes(@TempDir Path temp) throws Exception {
         Terminal terminal = Checkout.terminal();
-        String controlPlane = Checkout.script("control-plane");
+        String controlPlane = Checkout.scriptPath("control-plane");
         Path reference = temp.resolve("kubernetes");
         String kubeconfig = quote(temp.resolve("kubeconfig"));
         try (RunningCommand _ =
                 terminal.start("%s up --in-memory --port 0 --nodes 0 --no-console %s --data %s --kubeconfig %s"
-                        .formatted(Checkout.DAVIT, CONTROLLERS, quote(temp.resolve("davit")), kubeconfig))) {
+                        .formatted(
+                                Checkout.DAVIT_COMMAND, CONTROLLERS_FLAG, quote(temp.resolve("davit")), kubeconfig))) {
             terminal.run("CONTROLLER_FLAGS=%s %s up %s --feature-gates \"$(%s --feature-gates)\""
-                    .formatted(CONTROLLERS, controlPlane, quote(reference), APIDIFF));
+                    .formatted(CONTROLLERS_FLAG, controlPlane, quote(reference), APIDIFF_COMMAND));
             await().atMost(Duration.ofMinutes(3))
                     .untilAsserted(() -> terminal.run(
                             "test -s %1$s && kubectl --kubeconfig %1$s get --raw /readyz".formatted(kubeconfig)));
 
             String options = System.getProperty("davit.apidiff", "--count 1500");
-            assertThat(terminal.run(
-                            String.join(" ", APIDIFF, quote(reference.resolve("kubeconfig")), kubeconfig, options)))
+            assertThat(terminal.run(String.join(
+                            " ", APIDIFF_COMMAND, quote(reference.resolve("kubeconfig")), kubeconfig, options)))
                     .containsPattern("(?m)^0 of [1-9]\\d* requests differ");
         } finally {
             terminal.run(controlPlane + " down " + quote(reference));

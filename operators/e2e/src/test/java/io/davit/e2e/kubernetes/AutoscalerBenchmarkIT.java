@@ -38,7 +38,7 @@ import org.junit.jupiter.api.io.TempDir;
         disabledReason = "-Ddavit.autoscalers=2000 runs it")
 class AutoscalerBenchmarkIT {
 
-    private static final int COUNT = Integer.getInteger("davit.autoscalers", 0);
+    private static final int AUTOSCALER_COUNT = Integer.getInteger("davit.autoscalers", 0);
     private static final int WARM_UP_ROUNDS = 7;
     private static final int ROUNDS = 6;
     private static final Pattern QUERY = Pattern.compile("vector%28(\\d+)%29");
@@ -49,7 +49,7 @@ class AutoscalerBenchmarkIT {
     @Test
     void evaluatesEveryAutoscaler(@TempDir Path temp) throws Exception {
         HttpServer prometheus = HttpServer.create(
-                new InetSocketAddress(InetAddress.ofLiteral("127.0.0.1"), 0), COUNT, "/", this::respond);
+                new InetSocketAddress(InetAddress.ofLiteral("127.0.0.1"), 0), AUTOSCALER_COUNT, "/", this::respond);
         prometheus.setExecutor(Executors.newVirtualThreadPerTaskExecutor());
         prometheus.start();
         String url = "http://127.0.0.1:" + prometheus.getAddress().getPort();
@@ -57,33 +57,35 @@ class AutoscalerBenchmarkIT {
         try {
             cluster.start("serviceaccount-controller,horizontal-pod-autoscaler-controller");
             cluster.run("kubectl create --validate=false -f "
-                    + cluster.writeTempFile(IntStream.range(0, COUNT)
-                            .mapToObj(i -> objects(i, url))
+                    + cluster.writeTempFile(IntStream.range(0, AUTOSCALER_COUNT)
+                            .mapToObj(i -> manifests(i, url))
                             .collect(Collectors.joining())));
             try (RunningCommand operator = cluster.startOperator(
                     "--management.endpoints.web.exposure.include=prometheus --davit.hpa.allowed-networks=127.0.0.1/32 --davit.hpa.allowed-endpoints="
                             + url)) {
                 awaitRounds(operator, WARM_UP_ROUNDS);
-                long writes = statusWrites(cluster);
+                long writes = statusWriteCount(cluster);
                 Duration cpu = cpuTime(operator);
                 long startTime = System.nanoTime();
                 for (int round = 2; round <= ROUNDS; round += 2) {
-                    assertThat(cluster.countSeries("davit_autoscaler_ready")).isEqualTo(COUNT);
+                    assertThat(cluster.countSeries("davit_autoscaler_ready")).isEqualTo(AUTOSCALER_COUNT);
                     awaitRounds(operator, WARM_UP_ROUNDS + round);
                 }
                 System.out.printf(
                         "%d status writes in %d evaluations, after %d during the warm-up; load average %s",
-                        statusWrites(cluster) - writes,
-                        COUNT * ROUNDS,
+                        statusWriteCount(cluster) - writes,
+                        AUTOSCALER_COUNT * ROUNDS,
                         writes,
                         Files.readString(Path.of("/proc/loadavg")));
-                print(operator, cpuTime(operator).minus(cpu).toNanos() / (double) (System.nanoTime() - startTime));
+                printResults(
+                        operator, cpuTime(operator).minus(cpu).toNanos() / (double) (System.nanoTime() - startTime));
             }
             assertThat(cluster.run("kubectl get deployments -o jsonpath={..spec.replicas}")
                             .split(" "))
                     .filteredOn("3"::equals)
-                    .hasSize((int)
-                            IntStream.range(0, COUNT).filter(i -> !isSlow(i)).count());
+                    .hasSize((int) IntStream.range(0, AUTOSCALER_COUNT)
+                            .filter(i -> !isSlow(i))
+                            .count());
         } finally {
             end.countDown();
             prometheus.stop(0);
@@ -91,7 +93,7 @@ class AutoscalerBenchmarkIT {
         }
     }
 
-    private static long statusWrites(AutoscalingCluster cluster) throws Exception {
+    private static long statusWriteCount(AutoscalingCluster cluster) throws Exception {
         return cluster.run(
                         "kubectl get --raw /metrics | grep '^apiserver_request_total.*resource=\"autoscalers\".*subresource=\"status\"'")
                 .lines()
@@ -103,8 +105,8 @@ class AutoscalerBenchmarkIT {
         return autoscaler % 10 == 9;
     }
 
-    private static String objects(int number, String url) {
-        return AutoscalingCluster.deployment("app-" + number, 1) + """
+    private static String manifests(int number, String url) {
+        return AutoscalingCluster.deploymentYaml("app-" + number, 1) + """
                 ---
                 apiVersion: davit.io/v1
                 kind: Autoscaler
@@ -142,7 +144,7 @@ class AutoscalerBenchmarkIT {
                         .as(Files.readString(operator.output()))
                         .isTrue())
                 .pollInterval(Duration.ofSeconds(1))
-                .until(() -> IntStream.range(0, COUNT)
+                .until(() -> IntStream.range(0, AUTOSCALER_COUNT)
                         .allMatch(i -> isSlow(i)
                                 || queryTimes.getOrDefault(i, List.of()).size() >= rounds));
     }
@@ -151,7 +153,7 @@ class AutoscalerBenchmarkIT {
         return operator.process().info().totalCpuDuration().orElseThrow();
     }
 
-    private void print(RunningCommand operator, double cores) throws IOException {
+    private void printResults(RunningCommand operator, double cores) throws IOException {
         double[] intervals = queryTimes.values().stream()
                 .flatMapToDouble(times -> IntStream.range(WARM_UP_ROUNDS, WARM_UP_ROUNDS + ROUNDS)
                         .mapToDouble(i -> (times.get(i) - times.get(i - 1)) / 1e9))
@@ -163,7 +165,7 @@ class AutoscalerBenchmarkIT {
                 .orElseThrow();
         System.out.printf(
                 "%d Autoscalers: interval median %.1f s, p99 %.1f s, maximum %.1f s; %.2f cores; peak RSS %d MiB%n",
-                COUNT,
+                AUTOSCALER_COUNT,
                 intervals[intervals.length / 2],
                 intervals[intervals.length * 99 / 100],
                 intervals[intervals.length - 1],

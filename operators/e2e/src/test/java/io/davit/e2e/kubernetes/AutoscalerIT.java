@@ -32,14 +32,15 @@ class AutoscalerIT {
 
     private AutoscalingCluster cluster;
     private HttpServer exporter;
-    private volatile int waiting;
+    private volatile int queueLength;
     private int evaluations;
 
     @BeforeEach
     void start() throws Exception {
         exporter = HttpServer.create(
                 new InetSocketAddress(InetAddress.ofLiteral("127.0.0.1"), 0), 0, "/metrics", exchange -> {
-                    byte[] page = ("jobs_waiting{queue=\"orders\"} " + waiting + "\n").getBytes(StandardCharsets.UTF_8);
+                    byte[] page =
+                            ("jobs_waiting{queue=\"orders\"} " + queueLength + "\n").getBytes(StandardCharsets.UTF_8);
                     exchange.getResponseHeaders().add("Content-Type", "text/plain; version=0.0.4");
                     exchange.sendResponseHeaders(200, page.length);
                     try (exchange) {
@@ -61,13 +62,13 @@ class AutoscalerIT {
     void scalesFromZeroAndBackAndSurvivesAnOutage() throws Exception {
         String address = freeAddress();
         String manifest = Guide.page("autoscaling.md")
-                .yaml("kind: Autoscaler\n")
+                .yamlContaining("kind: Autoscaler\n")
                 .replace("cooldownPeriod: 5m", "cooldownPeriod: 1s")
                 .replace("after: 45s", "after: 1s");
         try (RunningCommand operator = cluster.startOperator("--davit.hpa.prometheus.url=http://" + address)) {
             try (var _ = startPrometheus(address)) {
-                apply(AutoscalingCluster.deployment("worker", 0) + "---\n" + manifest
-                        + AutoscalingCluster.deployment("web", 3) + """
+                apply(AutoscalingCluster.deploymentYaml("worker", 0) + "---\n" + manifest
+                        + AutoscalingCluster.deploymentYaml("web", 3) + """
                         ---
                         apiVersion: autoscaling/v2
                         kind: HorizontalPodAutoscaler
@@ -76,11 +77,11 @@ class AutoscalerIT {
                         """);
                 rejectsAuthorsWhoLackPermissions(manifest);
                 awaitState("0 True");
-                waiting = 40;
+                queueLength = 40;
                 awaitState("4 True");
-                waiting = 0;
+                queueLength = 0;
                 awaitState("0 True");
-                waiting = 40;
+                queueLength = 40;
                 awaitState("4 True");
             }
             awaitState("4 False");
@@ -96,7 +97,7 @@ class AutoscalerIT {
                     .contains("ReplicasRestored"));
             cluster.run("kubectl create --dry-run=server -f "
                     + cluster.writeTempFile(Guide.page("autoscaling.md")
-                            .yaml("consumerGroup:")
+                            .yamlContaining("consumerGroup:")
                             .replace("spec:\n", manifest.substring(0, manifest.indexOf("  triggers:")))));
 
             eventually(() -> assertThat(replicas("web"))

@@ -14,7 +14,7 @@ import java.nio.file.Path;
 final class AutoscalingCluster {
 
     /** Upgrading from this release's chart must install the CRD, its permissions and its admission policy. */
-    private static final String RELEASE = "1271ef77";
+    private static final String RELEASE_COMMIT = "1271ef77";
 
     private final Terminal terminal = Checkout.terminal();
     private final Path directory;
@@ -28,7 +28,7 @@ final class AutoscalingCluster {
     void start(String controllers) throws IOException, InterruptedException {
         run("export CONTROLLER_FLAGS=--controllers=" + controllers);
         run("export KUBECONFIG=" + run(controlPlaneCommand("up")).strip());
-        run("git archive %s charts/hpa | tar -x -C %s".formatted(RELEASE, quote(directory)));
+        run("git archive %s charts/hpa | tar -x -C %s".formatted(RELEASE_COMMIT, quote(directory)));
         run("helm install davit-hpa %s --namespace davit --create-namespace"
                 .formatted(quote(directory.resolve("charts/hpa"))));
         run("helm upgrade davit-hpa charts/hpa --namespace davit --reuse-values");
@@ -64,7 +64,7 @@ final class AutoscalingCluster {
         return quote(Files.writeString(Files.createTempFile(directory, "input", ".yaml"), content));
     }
 
-    static String deployment(String name, int replicas) {
+    static String deploymentYaml(String name, int replicas) {
         return """
                 ---
                 apiVersion: apps/v1
@@ -82,6 +82,6 @@ final class AutoscalingCluster {
     }
 
     private String controlPlaneCommand(String verb) {
-        return Checkout.script("control-plane") + " " + verb + " " + quote(directory.resolve("control-plane"));
+        return Checkout.scriptPath("control-plane") + " " + verb + " " + quote(directory.resolve("control-plane"));
     }
 }

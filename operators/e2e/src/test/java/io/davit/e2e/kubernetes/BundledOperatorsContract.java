@@ -33,7 +33,7 @@ abstract class BundledOperatorsContract {
     private static final List<String> IMAGES =
             List.of("davit-backup", "davit-etcd-snapshot", "davit-hpa", "davit-admission-webhooks");
 
-    private static final String MARKER = "/registry/configmaps/default/marker";
+    private static final String MARKER_KEY = "/registry/configmaps/default/marker";
 
     /** The hooks write to the volume, so the backup must contain the file of the pre hook, but not that of the post hook. */
     private static final String SHOP_SOURCES = """
@@ -103,8 +103,8 @@ abstract class BundledOperatorsContract {
                 cp healthcheck-client.key tls.key
                 %s
                 """.formatted(
-                        quote(node.directory().resolve("pki/etcd")), guide.command("secret generic etcd-client")));
-        node.apply(guide.yaml("kind: EtcdSnapshotSchedule")
+                quote(node.directory().resolve("pki/etcd")), guide.commandContaining("secret generic etcd-client")));
+        node.apply(guide.yamlContaining("kind: EtcdSnapshotSchedule")
                 .replaceFirst("endpoints: .*", "endpoints: ['https://" + Node.ADDRESS + ":2379']"));
 
         eventually(() -> assertThat(node.get("etcdsnapshots").path("items")).isNotEmpty());
@@ -123,7 +123,7 @@ abstract class BundledOperatorsContract {
         String before = shop.state();
         node.run("kubectl create rolebinding davit-edit --clusterrole=edit -n shop --serviceaccount="
                 + backupServiceAccount());
-        node.apply(withOffsiteLocation(guide.yaml("kind: Backup\n"))
+        node.apply(withOffsiteLocation(guide.yamlContaining("kind: Backup\n"))
                 .replaceFirst("  source: shop.*\n", SHOP_SOURCES.indent(2)));
         runBackup("nightly");
         assertThat(node.directory().resolve("buckets/backups/clusters/west/restic"))
@@ -134,7 +134,7 @@ abstract class BundledOperatorsContract {
         node.run("kubectl create clusterrolebinding restore --clusterrole=cluster-admin --serviceaccount="
                 + backupServiceAccount());
         try {
-            node.apply(withOffsiteLocation(Guide.page("restore.md").yaml("kind: Restore")));
+            node.apply(withOffsiteLocation(Guide.page("restore.md").yamlContaining("kind: Restore")));
             assertThat(node.awaitCondition("restore/shop-again", "Ready").toString())
                     .doesNotContain(VolumeCluster.FALLBACK_WARNING);
         } finally {
@@ -151,7 +151,7 @@ abstract class BundledOperatorsContract {
     @Order(30)
     void theCommandLineRestoresIntoAnotherNamespace() throws Exception {
         node.apply(withOffsiteLocation(
-                Guide.page("backup.md").yaml("kind: Backup\n").replace("nightly", "objects")));
+                Guide.page("backup.md").yamlContaining("kind: Backup\n").replace("nightly", "objects")));
         runBackup("objects");
 
         store.runDavit("backup restore objects --map shop=shop-copy --kubeconfig \"$KUBECONFIG\"");
@@ -206,14 +206,14 @@ abstract class BundledOperatorsContract {
         eventually(() -> {
             node.run("rm -rf " + restored);
             store.runDavit("etcd restore --data-dir " + restored);
-            node.run("grep --quiet %s %s/member/snap/db".formatted(MARKER, restored));
+            node.run("grep --quiet %s %s/member/snap/db".formatted(MARKER_KEY, restored));
         });
 
         try (var _ = node.spawn(
                 "etcd --data-dir %s --listen-client-urls %2$s --advertise-client-urls %2$s --listen-peer-urls http://127.0.0.1:22380"
                         .formatted(restored, "http://127.0.0.1:22379"))) {
-            eventually(() -> assertThat(node.run("etcdctl --endpoints 127.0.0.1:22379 get --keys-only " + MARKER))
-                    .contains(MARKER));
+            eventually(() -> assertThat(node.run("etcdctl --endpoints 127.0.0.1:22379 get --keys-only " + MARKER_KEY))
+                    .contains(MARKER_KEY));
         }
     }
 
@@ -225,7 +225,7 @@ abstract class BundledOperatorsContract {
                 "kubectl run web --image nginx --overrides '{\"spec\": {\"hostNetwork\": true}}' --dry-run=server";
         assertThat(node.run(createPod)).contains("Warning:", "(image-tags)", "hostNetwork");
 
-        configurePolicies(Guide.page("webhook-service.md").yaml("host-access: Deny"));
+        configurePolicies(Guide.page("webhook-service.md").yamlContaining("host-access: Deny"));
 
         eventually(() -> assertThat(node.run("! " + createPod)).contains("denied the request", "host-access"));
     }

@@ -40,15 +40,15 @@ class DisasterRecoveryIT {
         Guide guide = Guide.page("backup.md");
         startWithOperator(lostNode, "10.96.0.0/16");
         ObjectStore.start(lostNode, offsiteDirectory.resolve("buckets"));
-        lostNode.run(inOffsiteDirectory(guide.command("> backup.key")));
-        Ledger original = Ledger.on(lostNode, "disk-a");
+        lostNode.run(inOffsiteDirectory(guide.commandContaining("> backup.key")));
+        Ledger original = Ledger.provision(lostNode, "disk-a");
         original.install();
         String id = original.id();
         List<String> files = original.files();
         Map<String, JsonNode> objects = original.objects();
         lostNode.run("kubectl create rolebinding davit-edit --clusterrole=edit -n ledger"
                 + " --serviceaccount=davit-backup:davit-backup");
-        lostNode.apply(withOffsiteLocation(guide.yaml("kind: Backup\n"))
+        lostNode.apply(withOffsiteLocation(guide.yamlContaining("kind: Backup\n"))
                 .replaceFirst(
                         "source: shop.*",
                         "sources: [{namespaces: [ledger]}, {volume: {namespace: ledger, claimName: data-ledger-0}}]"));
@@ -59,14 +59,14 @@ class DisasterRecoveryIT {
         lostNode.stop();
 
         startWithOperator(replacementNode, "172.20.0.0/16");
-        replacementNode.run(inOffsiteDirectory(guide.command("--from-file=key=backup.key")));
+        replacementNode.run(inOffsiteDirectory(guide.commandContaining("--from-file=key=backup.key")));
         ObjectStore.start(replacementNode, offsiteDirectory.resolve("buckets"));
         Node.eventually(() -> assertThat(replacementNode.run("kubectl get storedruns"))
                 .containsPattern("default/nightly .* last .* true"));
-        Ledger restored = Ledger.on(replacementNode, "disk-b");
+        Ledger restored = Ledger.provision(replacementNode, "disk-b");
         replacementNode.run("kubectl create clusterrolebinding restore --clusterrole=cluster-admin"
                 + " --serviceaccount=davit-backup:davit-backup");
-        replacementNode.apply(withOffsiteLocation(Guide.page("restore.md").yaml("kind: Restore")));
+        replacementNode.apply(withOffsiteLocation(Guide.page("restore.md").yamlContaining("kind: Restore")));
         replacementNode.awaitCondition("restore/shop-again", "Ready");
         restored.awaitReady();
 
@@ -94,7 +94,7 @@ class DisasterRecoveryIT {
     private static void startWithOperator(Node node, String serviceCidr) throws IOException, InterruptedException {
         node.start(System.getProperty("kubernetes.newest"), serviceCidr);
         node.importImage("davit-backup");
-        node.run(Guide.page("backup.md").command("helm install") + " --wait");
+        node.run(Guide.page("backup.md").commandContaining("helm install") + " --wait");
     }
 
     /** The command, run in the directory that outlives both clusters. */

@@ -18,12 +18,12 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("e2e")
 class HelmUpgradeIT {
 
-    private static final String RELEASE = "1271ef77";
+    private static final String RELEASE_COMMIT = "1271ef77";
 
     private static final String RELEASE_WITH_SCHEDULES = "01e15336";
-    private static final String NIGHTLY = " --set backupLocation.spec.directory.path=objects"
+    private static final String NIGHTLY_BACKUP_FLAGS = " --set backupLocation.spec.directory.path=objects"
             + ",schedules.nightly.schedule=@daily,schedules.nightly.source=default,schedules.nightly.retention=";
-    private static final String UPGRADE = "helm upgrade davit charts/backup" + NIGHTLY;
+    private static final String UPGRADE_COMMAND = "helm upgrade davit charts/backup" + NIGHTLY_BACKUP_FLAGS;
 
     private final Terminal terminal = Checkout.terminal();
 
@@ -34,7 +34,7 @@ class HelmUpgradeIT {
     void start() throws Exception {
         terminal.run(
                 "export KUBECONFIG=" + terminal.run(controlPlaneCommand("up")).strip());
-        terminal.run("git archive %s charts | tar -x -C %s".formatted(RELEASE, quote(temp)));
+        terminal.run("git archive %s charts | tar -x -C %s".formatted(RELEASE_COMMIT, quote(temp)));
     }
 
     @AfterEach
@@ -47,7 +47,7 @@ class HelmUpgradeIT {
         install("operators");
         terminal.run("kubectl wait crd --all --for condition=Established");
         terminal.run("echo %s | kubectl apply -f -"
-                .formatted(quote(Guide.page("backup.md").yaml("kind: Backup\n"))));
+                .formatted(quote(Guide.page("backup.md").yamlContaining("kind: Backup\n"))));
         terminal.run("kubectl create secret generic davit-backup-key --namespace operators --from-literal password=a");
         String uids =
                 "kubectl get backups,crds,deployments,secrets --all-namespaces -o jsonpath='{.items[*].metadata.uid}'";
@@ -74,42 +74,43 @@ class HelmUpgradeIT {
     void helm4ChangesTheSchedulesThatHelm3Installed() throws Exception {
         terminal.run("rm -r %2$s/charts; git archive %1$s charts | tar -x -C %2$s"
                 .formatted(RELEASE_WITH_SCHEDULES, quote(temp)));
-        terminal.run("helm-3 install davit " + quote(temp.resolve("charts/backup")) + NIGHTLY
+        terminal.run("helm-3 install davit " + quote(temp.resolve("charts/backup")) + NIGHTLY_BACKUP_FLAGS
                 + "7,schedules.nightly.timeZone=UTC");
         terminal.run("kubectl patch backup nightly --type merge --patch 'spec: {suspend: true}'");
-        String installed = backups("{.metadata.uid}");
+        String installed = getBackupFields("{.metadata.uid}");
 
-        assertThat(terminal.run("! " + UPGRADE + "7,backupLocation.spec.directory.path=other"))
+        assertThat(terminal.run("! " + UPGRADE_COMMAND + "7,backupLocation.spec.directory.path=other"))
                 .contains("Helm cannot change BackupLocation default");
-        assertThat(terminal.run("! " + UPGRADE + "-1")).contains("spec.retention");
-        assertThat(backups("{.metadata.uid}")).isEqualTo(installed);
+        assertThat(terminal.run("! " + UPGRADE_COMMAND + "-1")).contains("spec.retention");
+        assertThat(getBackupFields("{.metadata.uid}")).isEqualTo(installed);
 
-        terminal.run(UPGRADE + 9);
-        assertThat(backups("{.spec.retention} {.spec.suspend}{.spec.timeZone}")).isEqualTo("9 true");
+        terminal.run(UPGRADE_COMMAND + 9);
+        assertThat(getBackupFields("{.spec.retention} {.spec.suspend}{.spec.timeZone}"))
+                .isEqualTo("9 true");
 
         // No pod runs, so this adoption fails.
-        terminal.run("! " + UPGRADE + "9 --wait --timeout 2s");
-        terminal.run(UPGRADE.replace("helm ", "helm-3 ") + 10);
-        assertThat(backups("{.spec.retention} {.spec.suspend}")).isEqualTo("10 true");
+        terminal.run("! " + UPGRADE_COMMAND + "9 --wait --timeout 2s");
+        terminal.run(UPGRADE_COMMAND.replace("helm ", "helm-3 ") + 10);
+        assertThat(getBackupFields("{.spec.retention} {.spec.suspend}")).isEqualTo("10 true");
 
-        String adopted = backups("{.metadata.uid}");
-        terminal.run(UPGRADE + 10);
-        terminal.run(UPGRADE + 7);
-        assertThat(backups("{.metadata.uid} {.spec.retention}")).isEqualTo(adopted + " 7");
+        String adopted = getBackupFields("{.metadata.uid}");
+        terminal.run(UPGRADE_COMMAND + 10);
+        terminal.run(UPGRADE_COMMAND + 7);
+        assertThat(getBackupFields("{.metadata.uid} {.spec.retention}")).isEqualTo(adopted + " 7");
     }
 
     @Test
     void helm4ChangesItsOwnScheduleInPlaceAndWaitsForTheOperator() throws Exception {
-        terminal.run("helm install davit charts/backup" + NIGHTLY + "7,replicas=0");
-        String installed = backups("{.metadata.uid}");
+        terminal.run("helm install davit charts/backup" + NIGHTLY_BACKUP_FLAGS + "7,replicas=0");
+        String installed = getBackupFields("{.metadata.uid}");
 
-        assertThat(terminal.run("! " + UPGRADE + "9,replicas=0 --wait --timeout 10s"))
+        assertThat(terminal.run("! " + UPGRADE_COMMAND + "9,replicas=0 --wait --timeout 10s"))
                 .contains("nightly", "InProgress");
 
-        assertThat(backups("{.metadata.uid} {.spec.retention}")).isEqualTo(installed + " 9");
+        assertThat(getBackupFields("{.metadata.uid} {.spec.retention}")).isEqualTo(installed + " 9");
     }
 
-    private String backups(String fields) throws IOException, InterruptedException {
+    private String getBackupFields(String fields) throws IOException, InterruptedException {
         return terminal.run("kubectl get backups -o jsonpath='{range .items[*]}%s{end}'".formatted(fields));
     }
 
@@ -126,6 +127,6 @@ class HelmUpgradeIT {
     }
 
     private String controlPlaneCommand(String verb) {
-        return Checkout.script("control-plane") + " " + verb + " " + quote(temp.resolve("control-plane"));
+        return Checkout.scriptPath("control-plane") + " " + verb + " " + quote(temp.resolve("control-plane"));
     }
 }

@@ -33,13 +33,13 @@ final class Incidents {
                 found.add(pod.at("/metadata/name").asString() + " cannot run on its node, " + assigned);
             }
             for (JsonNode container : pod.at("/status/containerStatuses")) {
-                found.addAll(of(pod.path("metadata"), container));
+                found.addAll(findInContainer(pod.path("metadata"), container));
             }
         }
         return found.stream().filter(reported::add).toList();
     }
 
-    private List<String> of(JsonNode pod, JsonNode container) throws IOException, InterruptedException {
+    private List<String> findInContainer(JsonNode pod, JsonNode container) throws IOException, InterruptedException {
         String name = pod.path("name").asString() + " --namespace "
                 + pod.path("namespace").asString();
         List<String> found = new ArrayList<>();

@@ -47,8 +47,11 @@ class KubeadmJoinIT {
         firstNode.linkTo(secondNode);
         davit = startServer();
 
-        String printed =
-                firstNode.run(command("node token --kubeadm")).lines().toList().getLast();
+        String printed = firstNode
+                .run(guideCommand("node token --kubeadm"))
+                .lines()
+                .toList()
+                .getLast();
         for (Node node : List.of(firstNode, secondNode)) {
             // That check is about the kernel of the machine that runs the test.
             node.run(printed.replace("sudo ", "") + " --ignore-preflight-errors SystemVerification");
@@ -202,28 +205,28 @@ class KubeadmJoinIT {
     @Order(6)
     void drainMovesPodsWithinTheirDisruptionBudget() throws Exception {
         firstNode.run("kubectl delete pod on-second");
-        deployOnSecond("drained");
+        deployOnSecondNode("drained");
         firstNode.run("kubectl create pdb drained --selector app=drained --min-available 1");
 
-        assertThat(firstNode.run(command("kubectl drain").replace("NAME", "second") + " --timeout 3m"))
+        assertThat(firstNode.run(guideCommand("kubectl drain").replace("NAME", "second") + " --timeout 3m"))
                 .contains("would violate the pod's disruption budget", "node/second drained");
 
         awaitEndpoints("drained", "first");
-        secondNode.run(command("kubeadm upgrade node"));
+        secondNode.run(guideCommand("kubeadm upgrade node"));
         firstNode.run("kubectl uncordon second");
     }
 
     @Test
     @Order(7)
     void podsOfALostNodeAreReplaced() throws Exception {
-        deployOnSecond("survivor");
+        deployOnSecondNode("survivor");
 
         secondNode.run("ip address flush dev eth0");
 
         awaitOutput("kubectl get node second", "NotReady");
         awaitEndpoints("survivor", "first");
         awaitOutput("kubectl exec on-first -- timeout 5 wget -qO- survivor", "survivor-");
-        firstNode.run(command("kubectl delete node").replace("NAME", "second"));
+        firstNode.run(guideCommand("kubectl delete node").replace("NAME", "second"));
         Node.eventually(() -> assertThat(firstNode
                         .get("pods -A --field-selector spec.nodeName=second")
                         .path("items"))
@@ -232,13 +235,13 @@ class KubeadmJoinIT {
 
     private RunningCommand startServer() throws Exception {
         RunningCommand started = firstNode.spawn("exec %s --data %s --kubeconfig \"$KUBECONFIG\""
-                .formatted(command("davit up"), quote(firstNode.directory().resolve("davit"))));
+                .formatted(guideCommand("davit up"), quote(firstNode.directory().resolve("davit"))));
         assertThat(started.awaitLine("Davit is ready")).endsWith(FIRST_NODE_IP + ":6443");
         return started;
     }
 
-    private String command(String part) {
-        return guide.command(part).replaceAll("sudo | +#.*", "").replace("./davit", Checkout.DAVIT);
+    private String guideCommand(String part) {
+        return guide.commandContaining(part).replaceAll("sudo | +#.*", "").replace("./davit", Checkout.DAVIT_COMMAND);
     }
 
     private void provideImage(Node node, String standIn, String workload) {
@@ -267,7 +270,7 @@ class KubeadmJoinIT {
                 """.formatted(podCidr));
     }
 
-    private void deployOnSecond(String name) throws Exception {
+    private void deployOnSecondNode(String name) throws Exception {
         firstNode.run("kubectl cordon first");
         firstNode.apply("""
                 apiVersion: apps/v1

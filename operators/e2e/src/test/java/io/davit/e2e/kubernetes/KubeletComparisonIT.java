@@ -26,7 +26,7 @@ import tools.jackson.databind.json.JsonMapper;
 @Tag("e2e")
 class KubeletComparisonIT {
 
-    private static final String LOGS = """
+    private static final String LOG_COMMANDS = """
             kubectl logs hosts-file
             kubectl logs hosts-file-of-node
             kubectl logs termination-messages -c tail --tail 3 --timestamps | sed 's/^[^ ]*/TIME/'
@@ -39,7 +39,7 @@ class KubeletComparisonIT {
               sed -E 's/[0-9a-f]{64}/ID/; s/[0-9a-f-]{36}/UID/' | sort
             """;
 
-    private final Set<String> performed = new HashSet<>();
+    private final Set<String> performedActions = new HashSet<>();
 
     @Test
     void podsBehaveAsOnTheKubelet(@TempDir Path temp) throws Exception {
@@ -48,11 +48,12 @@ class KubeletComparisonIT {
         try (AutoCloseable _ = kubelet::stop;
                 AutoCloseable _ = builtIn::stop) {
             builtIn.startWithoutControlPlane(System.getProperty("kubernetes.newest"));
-            try (RunningCommand davit = builtIn.spawn("""
+            try (RunningCommand davit =
+                    builtIn.spawn("""
                     cd %s; rm containerd/cni/*
                     exec %s up --runtime containerd --container-runtime-endpoint "$PWD/containerd/containerd.sock" \\
                       --eviction-hard= --resolv-conf /dev/null --kubeconfig "$KUBECONFIG"
-                    """.formatted(quote(builtIn.directory()), Checkout.DAVIT))) {
+                    """.formatted(quote(builtIn.directory()), Checkout.DAVIT_COMMAND))) {
                 kubelet.start(System.getProperty("kubernetes.newest"));
                 davit.awaitLine("Node node is ready");
                 compare(kubelet, builtIn);
@@ -67,26 +68,26 @@ class KubeletComparisonIT {
             node.apply(scenarios.stream().map(PodScenario::manifest).collect(Collectors.joining("\n---\n")));
         }
         Node.eventually(() -> {
-            Map<String, String> expected = advance(kubelet, scenarios);
-            Map<String, String> actual = advance(builtIn, scenarios);
+            Map<String, String> expected = advanceScenarios(kubelet, scenarios);
+            Map<String, String> actual = advanceScenarios(builtIn, scenarios);
             assertThat(scenarios)
                     .allSatisfy(scenario -> assertThat(scenario.withoutKnownDifferences(actual))
                             .isEqualTo(scenario.withoutKnownDifferences(expected))
-                            .containsPattern(scenario.expected()));
+                            .containsPattern(scenario.expectedObservation()));
         });
-        assertThat(builtIn.run(LOGS)).isEqualTo(kubelet.run(LOGS));
+        assertThat(builtIn.run(LOG_COMMANDS)).isEqualTo(kubelet.run(LOG_COMMANDS));
     }
 
     /** Observes the pods, and performs the actions that have become due. */
-    private Map<String, String> advance(Node node, List<PodScenario> scenarios) throws Exception {
-        Map<String, String> observations = PodObservations.of(node);
+    private Map<String, String> advanceScenarios(Node node, List<PodScenario> scenarios) throws Exception {
+        Map<String, String> observations = PodObservations.collect(node);
         Path saved = Files.createDirectories(
                 Path.of("target/kubelet-comparison").resolve(node.directory().getFileName()));
         for (PodScenario scenario : scenarios) {
             String observation = observations.getOrDefault(scenario.name(), "");
             Files.writeString(saved.resolve(scenario.name()), observation + "\n");
-            if (scenario.isDue(observation) && performed.add(node.directory() + "/" + scenario.name())) {
-                node.run(scenario.action());
+            if (scenario.isDue(observation) && performedActions.add(node.directory() + "/" + scenario.name())) {
+                node.run(scenario.actionCommand());
             }
         }
         return observations;

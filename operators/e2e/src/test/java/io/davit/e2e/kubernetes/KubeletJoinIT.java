@@ -25,9 +25,9 @@ class KubeletJoinIT {
             node.startWithoutControlPlane(System.getProperty("kubernetes.newest"));
             try (RunningCommand davit =
                     node.spawn("exec %s up --runtime none --bind-address 0.0.0.0 --data %s --kubeconfig \"$KUBECONFIG\""
-                            .formatted(Checkout.DAVIT, quote(temp.resolve("davit"))))) {
+                            .formatted(Checkout.DAVIT_COMMAND, quote(temp.resolve("davit"))))) {
                 davit.awaitLine("Davit is ready");
-                String join = node.run(Checkout.DAVIT + " node token").strip();
+                String join = node.run(Checkout.DAVIT_COMMAND + " node token").strip();
                 List<String> token =
                         List.of(join.substring(join.lastIndexOf(' ') + 1).split("@"));
 

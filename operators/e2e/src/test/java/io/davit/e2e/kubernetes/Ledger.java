@@ -16,14 +16,14 @@ record Ledger(Node node, Path volume) {
     private static final String CHART = "operators/e2e/src/test/charts/ledger";
 
     /** With an empty PersistentVolume for its PVC. */
-    static Ledger on(Node node, String volumeName) throws IOException, InterruptedException {
+    static Ledger provision(Node node, String volumeName) throws IOException, InterruptedException {
         return new Ledger(node, node.provisionVolume(volumeName));
     }
 
     void install() throws IOException, InterruptedException {
         node.run("helm install ledger %s --namespace ledger --create-namespace".formatted(CHART));
         awaitReady();
-        inVolume("""
+        runInVolume("""
                 mkdir -m 2750 accounts
                 mkdir -m 1777 empty
                 head -c 3000000 /dev/urandom >accounts/journal
@@ -58,7 +58,7 @@ record Ledger(Node node, Path volume) {
 
     /** Each file's type, mode, owner, link count, link target, checksum, modification time and extended attributes, and which files are sparse. */
     List<String> files() throws IOException, InterruptedException {
-        return inVolume("""
+        return runInVolume("""
                 find . -printf '%p %y %m %U:%G links=%n %l\\n'
                 find . -type f -printf '%p modified %Ts\\n' -exec sha256sum {} +
                 find . -type f -size +1M -printf '%p %S\\n' | awk '$2 < 0.5 { print $1, "is sparse" }'
@@ -85,7 +85,7 @@ record Ledger(Node node, Path volume) {
         return objects;
     }
 
-    private String inVolume(String script) throws IOException, InterruptedException {
+    private String runInVolume(String script) throws IOException, InterruptedException {
         return node.run("cd " + quote(volume) + "\n" + script);
     }
 }

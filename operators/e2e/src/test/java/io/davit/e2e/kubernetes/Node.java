@@ -73,7 +73,7 @@ final class Node {
     /** Imports one of the built images; with the backup operator's, also that of its data mover. */
     void importImage(String name) throws IOException, InterruptedException {
         String image = name + ":" + Checkout.VERSION;
-        importArchive(Checkout.artifact(name, "tar"));
+        importArchive(Checkout.artifactPath(name, "tar"));
         run("ctr -a %s -n k8s.io images tag docker.io/library/%s %s/%s"
                 .formatted(quote(directory.resolve("containerd/containerd.sock")), image, REGISTRY, image));
         if (name.equals("davit-backup")) {
@@ -171,6 +171,6 @@ final class Node {
     }
 
     private String clusterCommand(String verb) {
-        return Checkout.script("cluster") + " " + verb + " " + quote(directory);
+        return Checkout.scriptPath("cluster") + " " + verb + " " + quote(directory);
     }
 }

@@ -15,7 +15,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("e2e")
 class NodeStartupIT {
 
-    private static final String ROUTER = """
+    private static final String ROUTER_SETUP_SCRIPT = """
             ip netns add router
             ip link set nowhere netns router
             ip -n router address add 10.0.0.1/24 dev nowhere
@@ -25,7 +25,7 @@ class NodeStartupIT {
             ip netns exec router busybox httpd -h /run
             """;
 
-    private static final String WEBHOOK = """
+    private static final String WEBHOOK_YAML = """
             apiVersion: admissionregistration.k8s.io/v1
             kind: ValidatingWebhookConfiguration
             metadata: {name: down}
@@ -39,16 +39,16 @@ class NodeStartupIT {
             """;
 
     @Test
-    void keepsItsRouterAndRestartsWhileAWebhookIsDown(@TempDir Path temp) throws Exception {
+    void keepsTheGatewayReachableAndRestartsWhileAWebhookIsDown(@TempDir Path temp) throws Exception {
         Node node = new Node(temp);
         String runtime = " --container-runtime-endpoint " + quote(temp.resolve("containerd/containerd.sock"));
         String up = "%s up --runtime containerd --eviction-hard '' --data %s --kubeconfig \"$KUBECONFIG\""
-                        .formatted(Checkout.DAVIT, quote(temp.resolve("davit")))
+                        .formatted(Checkout.DAVIT_COMMAND, quote(temp.resolve("davit")))
                 + runtime;
         try {
             node.startWithoutControlPlane(System.getProperty("kubernetes.newest"));
             Files.delete(temp.resolve("containerd/cni/10-pods.conflist"));
-            node.run(ROUTER);
+            node.run(ROUTER_SETUP_SCRIPT);
 
             assertThat(node.run("! " + up + " --service-cluster-ip-range 10.0.0.0/16"))
                     .contains("network 10.0.0.0/24 on eth0", "--service-cluster-ip-range")
@@ -58,19 +58,19 @@ class NodeStartupIT {
                 davit.awaitLine("Node node is ready");
                 assertThat(node.run("curl -sSm9 10.0.0.1")).contains("router");
                 Node.eventually(() -> node.run("kubectl --server https://10.96.0.1 get node node"));
-                assertThat(node.run("! " + Checkout.DAVIT + " node token --kubeadm"))
+                assertThat(node.run("! " + Checkout.DAVIT_COMMAND + " node token --kubeadm"))
                         .contains("--bind-address 0.0.0.0");
 
                 node.run("ip address add 10.244.200.5/24 dev eth0");
-                String join = node.run(Checkout.DAVIT + " node token")
+                String join = node.run(Checkout.DAVIT_COMMAND + " node token")
                         .lines()
                         .toList()
                         .getLast()
-                        .replace("sudo ./davit", Checkout.DAVIT);
+                        .replace("sudo ./davit", Checkout.DAVIT_COMMAND);
                 assertThat(node.run("! " + join + runtime + " --data " + quote(temp.resolve("other"))))
                         .contains("network 10.244.200.0/24 on eth0");
 
-                node.apply(WEBHOOK);
+                node.apply(WEBHOOK_YAML);
             }
 
             Files.delete(temp.resolve("davit/node/kubeconfig")); // as if its certificate had expired

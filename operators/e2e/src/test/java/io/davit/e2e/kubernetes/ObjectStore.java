@@ -57,7 +57,9 @@ final class ObjectStore {
         node.run(
                 "kubectl create secret generic s3-login --from-literal accessKeyId=%s --from-literal secretAccessKey=%s"
                         .formatted(ACCESS_KEY, SECRET_KEY));
-        node.apply(Guide.page("backup.md").yaml("kind: BackupLocation").replace("https://s3.example.com", ENDPOINT));
+        node.apply(Guide.page("backup.md")
+                .yamlContaining("kind: BackupLocation")
+                .replace("https://s3.example.com", ENDPOINT));
         node.awaitCondition("backuplocation/offsite", "Ready");
         return store;
     }
@@ -82,9 +84,9 @@ final class ObjectStore {
                 %s %s --location s3://backups/clusters/west --endpoint %s --key-file backup.key
                 """.formatted(
                         quote(node.directory()),
-                        Guide.page("backup.md").command("> backup.key"),
+                        Guide.page("backup.md").commandContaining("> backup.key"),
                         exportCredentialsCommand(),
-                        Checkout.DAVIT,
+                        Checkout.DAVIT_COMMAND,
                         arguments,
                         ENDPOINT));
     }

@@ -20,7 +20,7 @@ class OldestKubernetesIT extends BundledOperatorsContract {
     @Override
     void install() throws IOException, InterruptedException {
         for (String page : List.of("etcd-snapshots.md", "backup.md", "webhook-service.md")) {
-            node.run(Guide.page(page).command("helm install"));
+            node.run(Guide.page(page).commandContaining("helm install"));
         }
         node.run("helm install davit-hpa charts/hpa --namespace davit --create-namespace --set global.imageRegistry="
                 + Node.REGISTRY);

@@ -31,7 +31,7 @@ class OperatorReleasesIT {
         node.start(System.getProperty("kubernetes.newest"));
         guide = Guide.page("release-a-new-version.md");
         terminal = Checkout.authorsTerminal(project);
-        copy("existing-application");
+        copyProject("existing-application");
         terminal.run(
                 "rm -r src/test && mkdir src/main/image && echo -XX:TieredStopAtLevel=1 > src/main/image/jvm.options");
     }
@@ -52,24 +52,25 @@ class OperatorReleasesIT {
 
         addVersion();
         assertThat(build(2)).doesNotContain("storefronts.example.com");
-        assertThat(inProject("PATH=%s/bin:$PATH; %s || echo exit code $?"
-                        .formatted(quote(System.getProperty("java.home")), guide.command("operator.preview"))))
+        assertThat(runInProject("PATH=%s/bin:$PATH; %s || echo exit code $?"
+                        .formatted(
+                                quote(System.getProperty("java.home")), guide.commandContaining("operator.preview"))))
                 .contains("create  Secret default/eu", "unknown settings: depends on productCount", "exit code 2");
         assertThat(node.run("kubectl get secret eu --ignore-not-found")).isEmpty();
         upgrade();
         awaitField("v2", "heading");
-        node.run(guide.command("helm rollback"));
+        node.run(guide.commandContaining("helm rollback"));
         awaitField("v1", "title");
         upgrade();
 
         changeStorageVersion();
         assertThat(build(3)).doesNotContain("storefronts.example.com");
         upgrade();
-        awaitStored("v2");
-        node.run(guide.command("helm rollback"));
-        awaitStored("v1");
+        awaitStoredVersions("v2");
+        node.run(guide.commandContaining("helm rollback"));
+        awaitStoredVersions("v1");
         upgrade();
-        awaitStored("v2");
+        awaitStoredVersions("v2");
 
         removeVersion();
         assertThat(build(4)).contains("v1 is no longer served");
@@ -83,15 +84,15 @@ class OperatorReleasesIT {
 
     /** Also adds a dependent that needs the default of a new field. */
     private void addVersion() throws Exception {
-        copy("second-release");
+        copyProject("second-release");
         terminal.run(
                 "sed -i 's|<dependencies>|&<dependency><groupId>io.davit</groupId><artifactId>davit-webhook</artifactId><version>${davit.version}</version></dependency>|' pom.xml");
-        edit(
+        editSource(
                 "Storefront",
                 "String title",
                 "String title, @io.fabric8.generator.annotation.Default(\"light\") String theme");
-        edit("Storefronts", "model.ConfigMapBuilder;", "model.*;");
-        edit("Storefronts", "@Desired", """
+        editSource("Storefronts", "model.ConfigMapBuilder;", "model.*;");
+        editSource("Storefronts", "@Desired", """
                 @Desired Secret theme(Storefront storefront) {
                     return new SecretBuilder().addToStringData("file", storefront.getSpec().theme().concat(".css")).build();
                 }
@@ -99,19 +100,19 @@ class OperatorReleasesIT {
     }
 
     private void changeStorageVersion() throws IOException {
-        edit("Storefront", "\"v1\"", "value = \"v1\", storage = false, deprecated = true");
-        edit("StorefrontV2", ", storage = false", "");
-        edit("StorefrontVersions", "<Storefront, StorefrontV2>", "<StorefrontV2, Storefront>");
-        edit("StorefrontVersions", "V2 fromStored", "V2 toStored");
-        edit("StorefrontVersions", "Storefront toStored", "Storefront fromStored");
-        edit("Storefronts", "(Storefront ", "(StorefrontV2 ");
-        edit("Storefronts", "title()", "heading()");
-        edit("ProductController", "Storefront.", "StorefrontV2.");
+        editSource("Storefront", "\"v1\"", "value = \"v1\", storage = false, deprecated = true");
+        editSource("StorefrontV2", ", storage = false", "");
+        editSource("StorefrontVersions", "<Storefront, StorefrontV2>", "<StorefrontV2, Storefront>");
+        editSource("StorefrontVersions", "V2 fromStored", "V2 toStored");
+        editSource("StorefrontVersions", "Storefront toStored", "Storefront fromStored");
+        editSource("Storefronts", "(Storefront ", "(StorefrontV2 ");
+        editSource("Storefronts", "title()", "heading()");
+        editSource("ProductController", "Storefront.", "StorefrontV2.");
     }
 
     private void removeVersion() throws IOException {
-        Files.delete(source("Storefront"));
-        Files.delete(source("StorefrontVersions"));
+        Files.delete(sourceFile("Storefront"));
+        Files.delete(sourceFile("StorefrontVersions"));
     }
 
     /** Builds and imports a release, and returns the build's output. */
@@ -119,18 +120,18 @@ class OperatorReleasesIT {
         terminal.run("rm -rf target && sed -i 's|^  <version>.*<|  <version>%d.0.0<|' pom.xml".formatted(release));
         String output = terminal.run(
                 "MAVEN_OPTS=-XX:TieredStopAtLevel=1 %s -B -ntp package jib:buildTar -Ddavit.baseline.update -Djib.from.image=tar://%s"
-                        .formatted(quote(Checkout.ROOT.resolve("mvnw")), Checkout.artifact("davit-base", "tar")));
+                        .formatted(quote(Checkout.ROOT.resolve("mvnw")), Checkout.artifactPath("davit-base", "tar")));
         node.importArchive(quote(terminal.directory().resolve("target/jib-image.tar")));
         return output;
     }
 
     private void upgrade() throws Exception {
-        inProject(guide.command("helm upgrade"));
+        runInProject(guide.commandContaining("helm upgrade"));
     }
 
-    private void awaitStored(String version) {
-        Node.eventually(
-                () -> assertThat(node.run(guide.command("storedVersions"))).isEqualTo("[\"%s\"]", version));
+    private void awaitStoredVersions(String version) {
+        Node.eventually(() ->
+                assertThat(node.run(guide.commandContaining("storedVersions"))).isEqualTo("[\"%s\"]", version));
     }
 
     private void awaitField(String version, String field) {
@@ -139,21 +140,21 @@ class OperatorReleasesIT {
                         .contains("\"%s\":\"Welcome\"".formatted(field)));
     }
 
-    private String inProject(String command) throws Exception {
+    private String runInProject(String command) throws Exception {
         return node.run("cd " + quote(terminal.directory()) + "\n" + command);
     }
 
-    private void copy(String project) throws Exception {
+    private void copyProject(String project) throws Exception {
         terminal.run("cp -r %s/. .".formatted(quote(PROJECTS.resolve(project))));
     }
 
-    private void edit(String type, String old, String replacement) throws IOException {
-        String text = Files.readString(source(type));
+    private void editSource(String type, String old, String replacement) throws IOException {
+        String text = Files.readString(sourceFile(type));
         assertThat(text).contains(old);
-        Files.writeString(source(type), text.replace(old, replacement));
+        Files.writeString(sourceFile(type), text.replace(old, replacement));
     }
 
-    private Path source(String type) {
+    private Path sourceFile(String type) {
         return terminal.directory().resolve("src/main/java/com/example/shop/" + type + ".java");
     }
 }

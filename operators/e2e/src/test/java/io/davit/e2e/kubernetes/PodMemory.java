@@ -24,15 +24,15 @@ final class PodMemory {
             if (pod.at("/podRef/namespace").asString().equals(namespace)) {
                 long podWorkingSet = pod.at("/memory/workingSetBytes").asLong(0);
                 long podAnonymous = pod.at("/memory/rssBytes").asLong(0);
-                report.append(line(pod.at("/podRef/name").asString(), podWorkingSet, podAnonymous));
+                report.append(formatLine(pod.at("/podRef/name").asString(), podWorkingSet, podAnonymous));
                 workingSet += podWorkingSet;
                 anonymous += podAnonymous;
             }
         }
-        return report + line("all pods", workingSet, anonymous);
+        return report + formatLine("all pods", workingSet, anonymous);
     }
 
-    private static String line(String name, long workingSet, long anonymous) {
+    private static String formatLine(String name, long workingSet, long anonymous) {
         return "Memory of %s: working set %d MiB, anonymous %d MiB%n"
                 .formatted(name, workingSet >> 20, anonymous >> 20);
     }

@@ -22,7 +22,7 @@ final class PodObservations {
     private PodObservations() {}
 
     /** Returns the status, the warnings and the journal of each pod. */
-    static Map<String, String> of(Node node) throws IOException, InterruptedException {
+    static Map<String, String> collect(Node node) throws IOException, InterruptedException {
         JsonNode warnings = node.get("events --field-selector type=Warning").path("items");
         List<String> journals = node.run("cd " + PodScenario.JOURNALS + "; grep -r '' || true")
                 .lines()

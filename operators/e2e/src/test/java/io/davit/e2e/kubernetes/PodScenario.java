@@ -65,7 +65,7 @@ record PodScenario(String name, JsonNode definition) {
                         .find();
     }
 
-    String action() {
+    String actionCommand() {
         return "kubectl " + definition.path("then").asString();
     }
 
@@ -80,7 +80,7 @@ record PodScenario(String name, JsonNode definition) {
                 .collect(Collectors.joining("\n"));
     }
 
-    String expected() {
+    String expectedObservation() {
         return definition.path("expect").asString();
     }
 }

@@ -21,9 +21,9 @@ import org.junit.jupiter.api.io.TempDir;
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class PolicyEnforcementIT {
 
-    private static final String PODS =
+    private static final String POD_SELECTOR_FLAGS =
             "--namespace policies --selector app.kubernetes.io/name=davit-admission-webhooks";
-    private static final String SCALE =
+    private static final String SCALE_COMMAND =
             "kubectl --namespace policies scale deployment/policies-davit-admission-webhooks --replicas ";
     private static final String CREATE_POD = "kubectl run web --image nginx:1.29 --dry-run=server";
 
@@ -36,8 +36,8 @@ class PolicyEnforcementIT {
         node = new Node(directory);
         node.start(System.getProperty("kubernetes.oldest"));
         node.importImage("davit-admission-webhooks");
-        node.run(Guide.page("webhook-service.md").command("helm install") + " --wait");
-        node.apply(Guide.page("webhook-service.md").yaml("name: team-label"));
+        node.run(Guide.page("webhook-service.md").commandContaining("helm install") + " --wait");
+        node.apply(Guide.page("webhook-service.md").yamlContaining("name: team-label"));
     }
 
     @AfterAll
@@ -53,7 +53,7 @@ class PolicyEnforcementIT {
         node.run(
                 "iptables --insert OUTPUT --protocol tcp --destination 10.244.0.0/24 --dport 9443 --match conntrack --ctstate DNAT --jump DROP");
 
-        node.run("! " + guide.command("helm test"));
+        node.run("! " + guide.commandContaining("helm test"));
         assertThat(node.run("kubectl --namespace policies logs policies-davit-admission-webhooks-test"))
                 .contains("Policies are not being evaluated");
         awaitReason("team-label", "WebhookUnavailable");
@@ -65,7 +65,7 @@ class PolicyEnforcementIT {
     @Order(2)
     void isReachableWithHostNetwork() throws Exception {
         node.run("helm upgrade policies charts/admission-webhooks --namespace policies --reuse-values --wait --values "
-                + node.writeTempFile(guide.yaml("failClosed") + """
+                + node.writeTempFile(guide.yamlContaining("failClosed") + """
 
         hostNetwork: true
         replicas: 1
@@ -74,7 +74,7 @@ class PolicyEnforcementIT {
         """));
 
         awaitRejection("(team-label)");
-        node.run(guide.command("helm test"));
+        node.run(guide.commandContaining("helm test"));
     }
 
     /** The cluster has 100 MB of ConfigMaps, which the policy both looks up and has scanned. */
@@ -93,9 +93,10 @@ class PolicyEnforcementIT {
         """);
 
         awaitReason("settings", "OverBudget");
-        eventually(() ->
-                assertThat(node.run("kubectl logs --tail -1 " + PODS)).containsSubsequence("memory budget", "Scanned"));
-        assertThat(node.get("pods " + PODS).findValuesAsString("restartCount")).containsOnly("0");
+        eventually(() -> assertThat(node.run("kubectl logs --tail -1 " + POD_SELECTOR_FLAGS))
+                .containsSubsequence("memory budget", "Scanned"));
+        assertThat(node.get("pods " + POD_SELECTOR_FLAGS).findValuesAsString("restartCount"))
+                .containsOnly("0");
         awaitRejection("(team-label)");
         node.run("kubectl delete validatingpolicies.davit.io settings");
     }
@@ -116,15 +117,16 @@ class PolicyEnforcementIT {
     @Test
     @Order(5)
     void failsClosedWithoutReplicasUntilBreakGlass() throws Exception {
-        node.run(SCALE + 0);
-        eventually(() -> assertThat(node.get("pods " + PODS).path("items")).isEmpty());
+        node.run(SCALE_COMMAND + 0);
+        eventually(() ->
+                assertThat(node.get("pods " + POD_SELECTOR_FLAGS).path("items")).isEmpty());
         awaitRejection("failed calling webhook");
         node.run("kubectl create service clusterip web --tcp 80");
 
-        node.run(guide.command("kubectl patch"));
+        node.run(guide.commandContaining("kubectl patch"));
         eventually(() -> node.run(CREATE_POD));
 
-        node.run(SCALE + 1);
+        node.run(SCALE_COMMAND + 1);
         awaitRejection("(team-label)");
     }
 

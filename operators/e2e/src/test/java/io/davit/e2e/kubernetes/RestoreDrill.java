@@ -27,7 +27,7 @@ final class RestoreDrill {
     private static final String OPERATOR_SELECTOR = "--namespace davit --selector app.kubernetes.io/name=backup";
     private static final String CHECKSUM_COMMAND = "find /data /logs -type f -exec md5sum {} + | sort";
 
-    private static final String APPLICATION = """
+    private static final String APPLICATION_YAML = """
             apiVersion: v1
             kind: Namespace
             metadata: {name: NAME, labels: {example.com/sidecar: enabled, example.com/uid-range: enabled}}
@@ -56,7 +56,7 @@ final class RestoreDrill {
             """;
 
     /** In the order within a phase. The work could finish while the drill waits for one of the last two to return. */
-    private enum Victim {
+    private enum KillTarget {
         DATA_MOVER,
         OPERATOR,
         API_SERVER,
@@ -80,7 +80,7 @@ final class RestoreDrill {
 
     void run() throws IOException, InterruptedException {
         Map<String, String> checksums = deploy();
-        List<Victim> victims = new ArrayList<>(List.of(Victim.values()));
+        List<KillTarget> victims = new ArrayList<>(List.of(KillTarget.values()));
         Collections.shuffle(victims, random);
         int duringBackup = random.nextInt(1, victims.size());
 
@@ -108,7 +108,7 @@ final class RestoreDrill {
                 node.provisionVolume(name + "-" + volume);
             }
         }
-        applyForEach(APPLICATION);
+        applyForEach(APPLICATION_YAML);
         Map<String, String> checksums = new HashMap<>();
         for (String name : names) {
             checksums.put(
@@ -121,15 +121,15 @@ final class RestoreDrill {
         return checksums;
     }
 
-    private void disrupt(String kind, String spec, List<Victim> victims) throws IOException, InterruptedException {
+    private void disrupt(String kind, String spec, List<KillTarget> victims) throws IOException, InterruptedException {
         applyForEach("{apiVersion: davit.io/v1, kind: %s, metadata: {name: NAME}, spec: {%s}}\n".formatted(kind, spec));
         String objects = kind + " " + String.join(" ", names);
-        for (Victim victim : victims.stream().sorted().toList()) {
-            if (victim == Victim.DATA_MOVER || random.nextBoolean()) {
+        for (KillTarget victim : victims.stream().sorted().toList()) {
+            if (victim == KillTarget.DATA_MOVER || random.nextBoolean()) {
                 awaitDataMover(objects);
             }
             String steps = node.run("sleep %s; kubectl get %s -o jsonpath='{..status.progress}' || true"
-                    .formatted(random.nextInt(victim == Victim.DATA_MOVER ? 200 : 1_000) / 1_000.0, objects));
+                    .formatted(random.nextInt(victim == KillTarget.DATA_MOVER ? 200 : 1_000) / 1_000.0, objects));
             kill(victim);
             LOG.log(System.Logger.Level.INFO, "Killed %s during %s: %s".formatted(victim, objects, steps));
         }
@@ -152,7 +152,7 @@ final class RestoreDrill {
                 """.formatted(DATA_MOVER_SELECTOR, objects, names.size()));
     }
 
-    private void kill(Victim victim) throws IOException, InterruptedException {
+    private void kill(KillTarget victim) throws IOException, InterruptedException {
         switch (victim) {
             // A new pod avoids the kubelet's growing restart delay.
             case OPERATOR ->

@@ -83,7 +83,7 @@ class RestrictedClusterIT {
         String operator = node.get("pods --namespace davit --selector app.kubernetes.io/name=backup")
                 .at("/items/0/metadata/name")
                 .asString();
-        String explain = Checkout.DAVIT + " explain connection --kubeconfig \"$KUBECONFIG\" shop/";
+        String explain = Checkout.DAVIT_COMMAND + " explain connection --kubeconfig \"$KUBECONFIG\" shop/";
 
         assertThat(node.run(explain + "mover davit/" + operator + ":8445 || true"))
                 .contains("shop/davit-davit-backup-data-movers", "davit/davit-backup-data-movers")

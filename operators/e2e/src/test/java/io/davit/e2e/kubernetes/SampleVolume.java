@@ -16,7 +16,8 @@ abstract class SampleVolume {
     private static final int MIB = 1 << 20;
 
     final SplittableRandom random = new SplittableRandom(1);
-    private final String[] words = Stream.generate(this::word).limit(1 << 13).toArray(String[]::new);
+    private final String[] words =
+            Stream.generate(this::randomWord).limit(1 << 13).toArray(String[]::new);
 
     abstract void create(Path directory) throws IOException;
 
@@ -36,7 +37,7 @@ abstract class SampleVolume {
                 for (int number = 0; number < files; number++) {
                     try (var file = Files.newOutputStream(directory.resolve("file-" + number))) {
                         for (int written = 0; written < fileMebibytes; written++) {
-                            file.write(content(MIB, number % 2 == 0));
+                            file.write(randomContent(MIB, number % 2 == 0));
                         }
                     }
                 }
@@ -49,7 +50,7 @@ abstract class SampleVolume {
                     try (var file = new RandomAccessFile(
                             directory.resolve("file-" + number).toFile(), "rw")) {
                         file.seek(random.nextLong(file.length() - extent));
-                        file.write(content(extent, number % 2 == 0));
+                        file.write(randomContent(extent, number % 2 == 0));
                     }
                 }
             }
@@ -65,7 +66,7 @@ abstract class SampleVolume {
             @Override
             void create(Path directory) throws IOException {
                 for (int number = 0; number < files; number++) {
-                    write(directory, number);
+                    writeFile(directory, number);
                 }
             }
 
@@ -73,21 +74,21 @@ abstract class SampleVolume {
             void changeOnePercent(Path directory) throws IOException {
                 for (int number :
                         random.ints(0, files).distinct().limit(files / 100).toArray()) {
-                    write(directory, number);
+                    writeFile(directory, number);
                 }
             }
 
-            private void write(Path directory, int number) throws IOException {
+            private void writeFile(Path directory, int number) throws IOException {
                 Path file = directory.resolve("%d/%d/file-%d".formatted(number / 10_000, number / 100 % 100, number));
                 int size = Math.clamp(Math.round(3072 * Math.exp(1.1 * random.nextGaussian())), 16, MIB);
                 Files.createDirectories(file.getParent());
-                Files.write(file, content(size, number % 10 >= 3));
+                Files.write(file, randomContent(size, number % 10 >= 3));
             }
         };
     }
 
     /** Returns random bytes, or JSON log records that compress to about a third. */
-    final byte[] content(int size, boolean compressible) {
+    final byte[] randomContent(int size, boolean compressible) {
         if (!compressible) {
             byte[] bytes = new byte[size];
             random.nextBytes(bytes);
@@ -108,7 +109,7 @@ abstract class SampleVolume {
         return Arrays.copyOf(text.toByteArray(), size);
     }
 
-    private String word() {
+    private String randomWord() {
         int[] letters = random.ints(random.nextInt(2, 11), 'a', 'z' + 1).toArray();
         return new String(letters, 0, letters.length);
     }

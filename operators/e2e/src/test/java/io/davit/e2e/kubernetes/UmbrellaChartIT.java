@@ -25,7 +25,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** The packaged chart of all operators on the newest tested Kubernetes, with enough data to fill an operator's heap if it were not streamed. */
 class UmbrellaChartIT extends BundledOperatorsContract {
 
-    private static final String CHART = Checkout.artifact("davit-operators", "tgz");
+    private static final String CHART = Checkout.artifactPath("davit-operators", "tgz");
 
     @Override
     String kubernetesVersion() {
@@ -35,7 +35,7 @@ class UmbrellaChartIT extends BundledOperatorsContract {
     @Override
     void install() throws IOException, InterruptedException {
         node.run(Guide.page("install.md")
-                .command("helm install davit charts/operators")
+                .commandContaining("helm install davit charts/operators")
                 .replace("charts/operators", CHART));
     }
 
@@ -77,12 +77,12 @@ class UmbrellaChartIT extends BundledOperatorsContract {
         Random random = new Random(1);
         for (int batch = 0; batch < 10; batch++) {
             String secrets = IntStream.range(batch * 100, (batch + 1) * 100)
-                    .mapToObj(number -> secret(number, random))
+                    .mapToObj(number -> secretManifest(number, random))
                     .collect(Collectors.joining("\n"));
             node.run("kubectl create --validate=false --namespace releases -f " + node.writeTempFile(secrets));
         }
         node.apply(withOffsiteLocation(Guide.page("backup.md")
-                .yaml("kind: Backup\n")
+                .yamlContaining("kind: Backup\n")
                 .replace("nightly", "releases")
                 .replace("source: shop", "source: releases")));
 
@@ -91,7 +91,7 @@ class UmbrellaChartIT extends BundledOperatorsContract {
         node.run("kubectl delete namespace releases");
     }
 
-    private static String secret(int number, Random random) {
+    private static String secretManifest(int number, Random random) {
         byte[] release = new byte[150_000];
         random.nextBytes(release);
         return """
@@ -151,8 +151,8 @@ class UmbrellaChartIT extends BundledOperatorsContract {
         node.importImage("davit");
         node.provisionVolume("blue");
         node.run(Guide.page("install.md")
-                        .command("helm install blue")
-                        .replace("charts/control-plane", Checkout.artifact("davit-control-plane", "tgz"))
+                        .commandContaining("helm install blue")
+                        .replace("charts/control-plane", Checkout.artifactPath("davit-control-plane", "tgz"))
                 + " --set persistence.size=1Gi --wait");
         String kubeconfig = node.writeTempFile("");
         node.run("kubectl --namespace clusters wait secret/blue-kubeconfig --for create");
@@ -182,7 +182,7 @@ class UmbrellaChartIT extends BundledOperatorsContract {
         author.run("./davit new ../web-pages");
         author.run("cd ../web-pages");
         // The project's default base image would have to be pulled.
-        String base = Checkout.artifact("davit-base", "tar");
+        String base = Checkout.artifactPath("davit-base", "tar");
         author.run("./mvnw package -DskipTests"); // ProjectsIT runs the project's tests
         author.run("./mvnw davit:image -Ddavit.image=by-plugin -Ddavit.aot=false -Ddavit.baseImage=tar://" + base);
         author.run("buildah --root ../images --runroot ../run --storage-driver vfs build --isolation chroot"
@@ -194,11 +194,11 @@ class UmbrellaChartIT extends BundledOperatorsContract {
         String inProject = "cd " + quote(author.directory()) + "\n";
         Guide guide = Guide.page("first-chart.md");
 
-        node.run(inProject + guide.command("helm install"));
-        node.run(inProject + guide.command("kubectl apply"));
-        node.run(guide.command("kubectl wait"));
+        node.run(inProject + guide.commandContaining("helm install"));
+        node.run(inProject + guide.commandContaining("kubectl apply"));
+        node.run(guide.commandContaining("kubectl wait"));
 
-        assertThat(node.run(guide.command("kubectl exec"))).contains("<h1>Ahoy</h1>");
+        assertThat(node.run(guide.commandContaining("kubectl exec"))).contains("<h1>Ahoy</h1>");
         assertThat(node.run("kubectl logs deployment/web-pages")).doesNotContain("[aot");
 
         node.run(inProject

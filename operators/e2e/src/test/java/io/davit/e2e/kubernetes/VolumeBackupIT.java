@@ -42,7 +42,7 @@ class VolumeBackupIT {
 
     @Test
     void anUnchangedVolumeCausesLittleApiServerAndStoreTraffic() throws Exception {
-        application("unchanged", 100);
+        createApplication("unchanged", 100);
         cluster.backUp("unchanged", "1");
         long api = cluster.bytesRead("kube-apiserver");
         long store = cluster.bytesRead("versitygw");
@@ -56,7 +56,7 @@ class VolumeBackupIT {
 
     @Test
     void aCorruptPackDoesNotAffectOtherFiles() throws Exception {
-        Path files = application("damaged", 20);
+        Path files = createApplication("damaged", 20);
         cluster.backUp("damaged", "1");
         node.run("printf flip | dd conv=notrunc bs=1 seek=1000 of=\"$(find %s -newer %s -size +1M | head -n 1)\""
                 .formatted(Terminal.quote(node.directory().resolve("buckets")), Terminal.quote(files)));
@@ -74,14 +74,15 @@ class VolumeBackupIT {
 
     @Test
     void theCommandLineAndPlainResticRestoreWithoutTheOperator() throws Exception {
-        Path files = application("plain", 3);
+        Path files = createApplication("plain", 3);
         cluster.backUp("plain", "1");
         Path copy = cluster.reserveVolume("plain-copy", "data");
         cluster.store().runDavit("backup restore plain --map plain=plain-copy --kubeconfig \"$KUBECONFIG\"");
         cluster.assertSameFiles(files, copy);
 
         Guide guide = Guide.page("backup-format.md");
-        cluster.store().runDavit(guide.command("backup restic-password").replace("./davit ", ""));
+        cluster.store()
+                .runDavit(guide.commandContaining("backup restic-password").replace("./davit ", ""));
         String folder =
                 cluster.store().runDavit("backup describe plain").replaceFirst("(?s).* in restic/(\\S+).*", "$1");
         String recipe = guide.commands().stream()
@@ -98,7 +99,7 @@ class VolumeBackupIT {
     /** The node enforces no NetworkPolicies, so a rule in the operator's network namespace drops the packets. */
     @Test
     void aDataMoverThatCannotReachTheOperatorUsesTheExecStream() throws Exception {
-        Path files = application("isolated", 3);
+        Path files = createApplication("isolated", 3);
         cluster.backUp("isolated", "1");
         Path copy = cluster.reserveVolume("isolated-copy", "data");
         String rule = "nsenter --net --target $(pgrep -xo java) iptables %s INPUT -p tcp --dport 8445 -j DROP";
@@ -115,7 +116,7 @@ class VolumeBackupIT {
 
     @Test
     void reportsADataMoverOomAndFallsBackToTheExecStream() throws Exception {
-        Path files = application("small", 1);
+        Path files = createApplication("small", 1);
         node.run("head -c 60M /dev/urandom >" + Terminal.quote(files.resolve("large")));
         node.apply(
                 "{apiVersion: v1, kind: LimitRange, metadata: {name: small, namespace: small}, spec: {limits: [{type: Container, max: {memory: 20Mi}}]}}");
@@ -126,7 +127,7 @@ class VolumeBackupIT {
 
     @Test
     void aQuotaForOneDataMoverIsEnoughForSeveralVolumes() throws Exception {
-        application("quota", 1);
+        createApplication("quota", 1);
         cluster.createClaim("quota", "second");
         cluster.createClaim("quota", "third");
         node.run("kubectl create quota one --namespace quota --hard pods=1");
@@ -153,7 +154,7 @@ class VolumeBackupIT {
                 .doesNotContain(".cache", "old.gz");
     }
 
-    private Path application(String name, int mebibytes) throws Exception {
+    private Path createApplication(String name, int mebibytes) throws Exception {
         cluster.createApplication(name, "{}");
         Path files = cluster.createClaim(name, "data");
         node.run("for i in $(seq %d); do head -c 1M /dev/urandom >%s/part-$i; done"

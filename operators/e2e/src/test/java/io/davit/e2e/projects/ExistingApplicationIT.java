@@ -28,7 +28,7 @@ class ExistingApplicationIT {
     /** With one carrier thread, a pinned virtual thread that waits for the embedded API server blocks it. */
     @Test
     void worksOnTheOldestJavaAndSpringBoot() throws Exception {
-        String output = terminal.run(maven("-Djdk.virtualThreadScheduler.parallelism=1")
+        String output = terminal.run(mavenCommand("-Djdk.virtualThreadScheduler.parallelism=1")
                 + " -Djvm=\"$(realpath \"$(command -v java-21)\")\"");
 
         assertThat(output).contains("using Java 21", "(v4.0.0)", "Tests run: 3, Failures: 0, Errors: 0, Skipped: 0");
@@ -40,7 +40,7 @@ class ExistingApplicationIT {
         String version = System.getProperty("spring-boot.version");
         useSpringBoot(version);
 
-        assertThat(terminal.run(maven("")))
+        assertThat(terminal.run(mavenCommand("")))
                 .contains("(v" + version + ")", "Tests run: 3, Failures: 0, Errors: 0, Skipped: 0");
     }
 
@@ -51,7 +51,8 @@ class ExistingApplicationIT {
                 "sed -i s/starter-webmvc/starter-web/ pom.xml && sed -i 's/HttpSecurity http)/& throws Exception/' src/main/java/com/example/shop/*");
 
         for (String flags : List.of("", " -Ddavit.skip -Dtest=StorefrontsTest")) {
-            assertThat(terminal.run("! " + maven("") + flags)).contains("Davit supports Spring Boot 4.0", "uses 3.5.9");
+            assertThat(terminal.run("! " + mavenCommand("") + flags))
+                    .contains("Davit supports Spring Boot 4.0", "uses 3.5.9");
         }
     }
 
@@ -59,7 +60,7 @@ class ExistingApplicationIT {
         terminal.run("sed -i 's/<version>4.0.0/<version>%s/' pom.xml".formatted(version));
     }
 
-    private static String maven(String jvmFlags) {
+    private static String mavenCommand(String jvmFlags) {
         return "MAVEN_OPTS=-XX:TieredStopAtLevel=1 %s -B -ntp test '-DargLine=-XX:TieredStopAtLevel=1 -XX:+UseSerialGC %s'"
                 .formatted(Terminal.quote(Checkout.ROOT.resolve("mvnw")), jvmFlags);
     }

@@ -33,13 +33,13 @@ class ProjectsIT {
 
     private static final String OPERATOR_SOURCE = "src/main/java/com/example/webpages/WebPages.java";
     private static final String KIND_SOURCE = "src/main/java/com/example/webpages/WebPage.java";
-    private static final String DEPLOYMENT = "return new DeploymentBuilder().withNewSpec()";
+    private static final String DEPLOYMENT_SOURCE = "return new DeploymentBuilder().withNewSpec()";
     private static final String ORIGINAL_EXPRESSION = "page.getSpec().html())";
     private static final String EDITED_EXPRESSION = "page.getSpec().html() + \"<hr>\")";
-    private static final String RUN = "./mvnw spring-boot:run";
+    private static final String RUN_COMMAND = "./mvnw spring-boot:run";
     private static final String JAR = "target/web-pages-0.1.0-SNAPSHOT.jar";
     private static final Path CRD_FILE = Path.of("target/classes/META-INF/fabric8/webpages.example.com-v1.yml");
-    private static final Path PAGE = Path.of("src/test/resources/hello.yaml");
+    private static final Path PAGE_MANIFEST = Path.of("src/test/resources/hello.yaml");
 
     @TempDir
     static Path temp;
@@ -55,13 +55,13 @@ class ProjectsIT {
     @Order(1)
     void theGuideLeadsToARunningOperator() throws Exception {
         List<String> commands = Guide.page("first-operator.md").commands();
-        int run = commands.indexOf(RUN);
+        int run = commands.indexOf(RUN_COMMAND);
         runAll(commands.subList(0, run));
-        try (RunningCommand application = terminal.start(RUN)) {
+        try (RunningCommand application = terminal.start(RUN_COMMAND)) {
             Terminal second = terminal.duplicate();
             second.run(application.awaitLine("export KUBECONFIG="));
             try (Cluster cluster = new Cluster(second)) {
-                cluster.apply(PAGE);
+                cluster.apply(PAGE_MANIFEST);
                 cluster.awaitPage("<h1>Ahoy</h1>");
                 for (String command : commands.subList(run + 1, commands.size())) {
                     runGuideCommand(command, second);
@@ -89,7 +89,7 @@ class ProjectsIT {
         edit(KIND_SOURCE, "public record Spec(@NotBlank String html) {}", code.get(1));
         Files.writeString(
                 terminal.directory().resolve("src/test/java/com/example/webpages/CopiesTest.java"), code.get(2));
-        edit(OPERATOR_SOURCE, DEPLOYMENT, DEPLOYMENT + code.get(3));
+        edit(OPERATOR_SOURCE, DEPLOYMENT_SOURCE, DEPLOYMENT_SOURCE + code.get(3));
         terminal.run("./mvnw test");
     }
 
@@ -98,12 +98,12 @@ class ProjectsIT {
     void theGuideLeadsToAnInstalledChart() throws Exception {
         List<String> commands = Guide.page("first-chart.md").commands();
         int up = commands.indexOf("./davit up");
-        int run = commands.indexOf(RUN);
+        int run = commands.indexOf(RUN_COMMAND);
 
         runAll(commands.subList(0, up));
         try (RunningCommand _ = startServer("chart")) {
             runAll(commands.subList(up + 1, run));
-            try (RunningCommand _ = terminal.start(RUN)) {
+            try (RunningCommand _ = terminal.start(RUN_COMMAND)) {
                 runAll(commands.subList(run + 1, commands.size()));
             }
         }
@@ -121,10 +121,10 @@ class ProjectsIT {
         try (RunningCommand _ = startServer("one");
                 Cluster cluster = new Cluster(terminal)) {
             cluster.installCrd(CRD_FILE);
-            try (RunningCommand _ = terminal.start(RUN)) {
-                cluster.apply(PAGE);
+            try (RunningCommand _ = terminal.start(RUN_COMMAND)) {
+                cluster.apply(PAGE_MANIFEST);
                 cluster.awaitPage("<h1>Ahoy</h1>");
-                terminal.run("sed s/Ahoy/Moin/ " + PAGE + " > ../changed.yaml");
+                terminal.run("sed s/Ahoy/Moin/ " + PAGE_MANIFEST + " > ../changed.yaml");
                 cluster.apply(Path.of("../changed.yaml"));
                 cluster.awaitPage("<h1>Moin</h1>");
                 cluster.deletePage();
@@ -142,7 +142,7 @@ class ProjectsIT {
             int port = FreePort.next();
             try (RunningCommand _ =
                     terminal.start("MANAGEMENT_SERVER_PORT=" + port + " $JAVA_HOME/bin/java -jar " + JAR)) {
-                cluster.apply(PAGE);
+                cluster.apply(PAGE_MANIFEST);
                 cluster.awaitPage("<h1>Ahoy</h1>");
                 for (String probe : List.of("liveness", "readiness")) {
                     URL url = URI.create("http://127.0.0.1:" + port + "/actuator/health/" + probe)
@@ -194,7 +194,7 @@ class ProjectsIT {
         Terminal author = Checkout.terminal();
         Path crd = Path.of("src/test/resources/caches.yaml").toAbsolutePath();
         author.run("cd " + Files.createDirectory(directory.resolve("My Projects")));
-        author.run(Checkout.DAVIT + " new caches --gradle --kotlin --crd " + Terminal.quote(crd));
+        author.run(Checkout.DAVIT_COMMAND + " new caches --gradle --kotlin --crd " + Terminal.quote(crd));
         author.run("cd caches");
 
         // The wrapper downloads the installed Gradle, so that the test needs no other host.

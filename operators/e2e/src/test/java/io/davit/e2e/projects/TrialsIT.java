@@ -29,14 +29,14 @@ class TrialsIT {
     /** A line, with its here-document if it has one. */
     private static final Pattern COMMAND = Pattern.compile(".*<<EOF(?s:.*?)\nEOF|.+");
 
-    private final List<RunningCommand> running = new ArrayList<>();
+    private final List<RunningCommand> runningCommands = new ArrayList<>();
 
     @TempDir
     Path temp;
 
     @AfterEach
     void stop() throws IOException {
-        for (RunningCommand process : running.reversed()) {
+        for (RunningCommand process : runningCommands.reversed()) {
             process.close();
         }
     }
@@ -77,8 +77,8 @@ class TrialsIT {
             return terminal.run(command.contains("# fails") ? "! " + command : command);
         }
         RunningCommand process = terminal.start(command.replace("./davit up", "./davit up --port 0"));
-        running.add(process);
-        boolean isCluster = running.size() == 1;
+        runningCommands.add(process);
+        boolean isCluster = runningCommands.size() == 1;
         return isCluster ? terminal.run(process.awaitLine("export KUBECONFIG=")) : "";
     }
 }

@@ -136,7 +136,7 @@ public final class ContainerNode implements Controller {
                 runtime.startWatching();
             }
             Optional<Node> ownNode = nodes.get(new Key(null, settings.name()));
-            Optional<String> problem = statusReporter.report(ownNode, cluster.now());
+            Optional<String> problem = statusReporter.syncNodeStatus(ownNode, cluster.now());
             if (problem.isEmpty() && notReadyCount > 0) {
                 onReady.run();
             }
@@ -154,7 +154,7 @@ public final class ContainerNode implements Controller {
         /** Deletes the data of a released volume. A volume that is merely missing keeps its data. */
         private void reclaim(PersistentVolume volume) {
             Path directory = node.directory()
-                    .persistentVolumes()
+                    .persistentVolumesDirectory()
                     .resolve(volume.getMetadata().getName());
             if (volume.getSpec().getLocal() != null
                     && directory.toString().equals(volume.getSpec().getLocal().getPath())
@@ -174,7 +174,7 @@ public final class ContainerNode implements Controller {
         }
 
         private String cgroupParent(CriClient cri) {
-            boolean systemd = cri.configuration().replace(" ", "").contains("\"SystemdCgroup\":true");
+            boolean systemd = cri.runtimeConfigJson().replace(" ", "").contains("\"SystemdCgroup\":true");
             return systemd
                     ? "kubepods.slice"
                     : Path.of("/", settings.cgroupRoot(), "kubepods").toString();

@@ -24,7 +24,7 @@ final class ContainerStatusDetails {
                     Container container =
                             PodContainers.find(pod, each.getName()).orElseThrow();
                     each.setVolumeMounts(container.getVolumeMounts().stream()
-                            .map(ContainerStatusDetails::of)
+                            .map(ContainerStatusDetails::toVolumeMountStatus)
                             .toList());
                     if (each.getContainerID() != null) {
                         each.setImage(ImageReference.of(each.getImage()).toString());
@@ -33,7 +33,7 @@ final class ContainerStatusDetails {
         return copy;
     }
 
-    private static VolumeMountStatus of(VolumeMount mount) {
+    private static VolumeMountStatus toVolumeMountStatus(VolumeMount mount) {
         VolumeMountStatusBuilder status =
                 new VolumeMountStatusBuilder().withName(mount.getName()).withMountPath(mount.getMountPath());
         if (Boolean.TRUE.equals(mount.getReadOnly())) {

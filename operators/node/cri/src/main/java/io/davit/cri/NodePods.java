@@ -55,7 +55,7 @@ final class NodePods {
      * Pods to terminate. Each is terminated in its own reconciliation, so that nothing restarts it
      * concurrently.
      */
-    private final Map<Owner, Termination> terminating = new ConcurrentHashMap<>();
+    private final Map<Owner, Termination> terminatingPods = new ConcurrentHashMap<>();
 
     /** @param deadline when the containers are killed */
     private record Termination(TerminationReason reason, Instant deadline) {}
@@ -81,7 +81,7 @@ final class NodePods {
         Pod pod = get(key).orElse(null);
         String uid = pod == null ? "" : pod.getMetadata().getUid();
         runtime.removePreviousPods(key, uid);
-        terminating
+        terminatingPods
                 .keySet()
                 .removeIf(owner -> owner.pod().equals(key) && !owner.uid().equals(uid));
         if (pod == null) {
@@ -89,15 +89,15 @@ final class NodePods {
         }
         String address = node.settings().address();
         if (IpAddresses.isFinished(pod)) {
-            runtime.finish(pod);
-            terminating.remove(Owner.of(pod));
+            runtime.cleanUpTerminatedPod(pod);
+            terminatingPods.remove(Owner.of(pod));
             return podSynchronizer.sync(pod, address, UnaryOperator.identity());
         }
         Optional<Duration> left = remainingTime(pod);
         if (left.filter(time -> !time.isPositive()).isPresent()) {
             terminate(pod, DEADLINE_EXCEEDED);
         }
-        Termination termination = terminating.get(Owner.of(pod));
+        Termination termination = terminatingPods.get(Owner.of(pod));
         if (termination != null) {
             Instant deadline = Optional.ofNullable(pod.getMetadata().getDeletionTimestamp())
                     .map(Instant::parse)
@@ -127,7 +127,7 @@ final class NodePods {
                     .ifPresent(message ->
                             podSynchronizer.recordEvent(pod, Events.Type.WARNING, "UnsupportedFeature", message));
         }
-        Optional<Rejection> pending = podAdmitter.resize(pod);
+        Optional<Rejection> pending = podAdmitter.admitResize(pod);
         Pod granted = pending.isPresent() ? AllocatedResources.applyTo(pod) : pod;
         try {
             return podSynchronizer.sync(granted, node.settings().address(), status -> {
@@ -150,17 +150,17 @@ final class NodePods {
         if (!CriticalPods.isCritical(rejected) || missing.isEmpty()) {
             return false;
         }
-        if (terminating.isEmpty()) {
-            CriticalPodPreemption.victims(rejected, missing, runningPods())
+        if (terminatingPods.isEmpty()) {
+            CriticalPodPreemption.selectVictims(rejected, missing, runningPods())
                     .forEach(victim -> terminate(victim, CriticalPodPreemption.terminationReason()));
         }
-        return !terminating.isEmpty();
+        return !terminatingPods.isEmpty();
     }
 
     /** Returns whether the resources of an evicted pod are still to be freed. */
     boolean isEvicting() {
         Instant overdue = node.cluster().now().minus(EVICTION_TIMEOUT);
-        return terminating.values().stream()
+        return terminatingPods.values().stream()
                 .anyMatch(each -> TerminationReason.isEviction(each.reason().reason())
                         && each.deadline().isAfter(overdue));
     }
@@ -171,9 +171,9 @@ final class NodePods {
                 ? 1
                 : Objects.requireNonNullElse(pod.getSpec().getTerminationGracePeriodSeconds(), 30L);
         Instant deadline = node.cluster().now().plusSeconds(Math.min(grace, Integer.MAX_VALUE));
-        Termination before = terminating.get(Owner.of(pod));
+        Termination before = terminatingPods.get(Owner.of(pod));
         if (before == null || deadline.isBefore(before.deadline())) {
-            terminating.put(Owner.of(pod), new Termination(reason, deadline));
+            terminatingPods.put(Owner.of(pod), new Termination(reason, deadline));
             podSynchronizer.recordEvent(
                     pod,
                     reason.equals(DEADLINE_EXCEEDED) ? Events.Type.NORMAL : Events.Type.WARNING,

@@ -46,11 +46,11 @@ public final class NodeSetup {
         } else {
             runtimeProblem(socket).ifPresent(missing::add);
         }
-        if (ProcessRunner.find("nft").isEmpty()
-                && ProcessRunner.find("iptables-restore").isEmpty()) {
+        if (ProcessRunner.findExecutable("nft").isEmpty()
+                && ProcessRunner.findExecutable("iptables-restore").isEmpty()) {
             missing.add("nft (install nftables) or iptables");
         }
-        if (ProcessRunner.find("ip").isEmpty()) {
+        if (ProcessRunner.findExecutable("ip").isEmpty()) {
             missing.add("ip (install iproute2)");
         }
         if (!missing.isEmpty()) {
@@ -160,7 +160,7 @@ public final class NodeSetup {
                 Mounts.remove(directory.resolve(name));
             }
             if (volumes) {
-                Mounts.remove(files.persistentVolumes());
+                Mounts.remove(files.persistentVolumesDirectory());
             }
             return owners.size();
         } catch (IOException e) {
@@ -173,7 +173,7 @@ public final class NodeSetup {
         try (ExecutorService threads =
                 Executors.newFixedThreadPool(16, Thread.ofVirtual().factory())) {
             owners.forEach(owner -> removals.add(threads.submit(() -> {
-                CriRuntime.remove(cri, files, owner);
+                CriRuntime.removePod(cri, files, owner);
                 return null;
             })));
         }

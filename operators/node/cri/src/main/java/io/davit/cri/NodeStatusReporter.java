@@ -76,14 +76,14 @@ final class NodeStatusReporter {
     }
 
     static Map<String, Quantity> capacity(NodeSettings settings) {
-        return resources(settings, EvictionThresholds.parse(""));
+        return capacityMinusThresholds(settings, EvictionThresholds.parse(""));
     }
 
     static Map<String, Quantity> allocatable(NodeSettings settings) {
-        return resources(settings, settings.eviction());
+        return capacityMinusThresholds(settings, settings.eviction());
     }
 
-    private static Map<String, Quantity> resources(NodeSettings settings, EvictionThresholds retained) {
+    private static Map<String, Quantity> capacityMinusThresholds(NodeSettings settings, EvictionThresholds thresholds) {
         long memory = HostInfo.totalMemory();
         long disk = settings.directory().toFile().getTotalSpace();
         return Map.of(
@@ -92,7 +92,7 @@ final class NodeStatusReporter {
                         new Quantity(Math.max(
                                                 0,
                                                 memory
-                                                        - retained.thresholdBytes(
+                                                        - thresholds.thresholdBytes(
                                                                 EvictionThresholds.MEMORY_AVAILABLE, memory))
                                         / 1024
                                 + "Ki"),
@@ -100,7 +100,7 @@ final class NodeStatusReporter {
                         new Quantity(Math.max(
                                                 0,
                                                 disk
-                                                        - retained.thresholdBytes(
+                                                        - thresholds.thresholdBytes(
                                                                 EvictionThresholds.NODEFS_AVAILABLE, disk))
                                         / 1024
                                 + "Ki"),
@@ -112,12 +112,12 @@ final class NodeStatusReporter {
      *
      * @return why the node is not ready
      */
-    Optional<String> report(Optional<Node> existing, Instant now) {
+    Optional<String> syncNodeStatus(Optional<Node> existing, Instant now) {
         Optional<String> problem = notReadyReason();
         if (existing.isPresent()) {
-            update(existing.get(), status(existing.get().getStatus().getConditions(), problem, now));
+            updateNode(existing.get(), buildStatus(existing.get().getStatus().getConditions(), problem, now));
         } else if (!registered) {
-            register(status(List.of(), problem, now));
+            registerNode(buildStatus(List.of(), problem, now));
         } else {
             return Optional.of("its Node does not exist");
         }
@@ -137,7 +137,7 @@ final class NodeStatusReporter {
 
     private Optional<String> notReadyReason() {
         try {
-            images = node.cri().images().stream()
+            images = node.cri().listImages().stream()
                     .sorted(Comparator.comparingLong(CriClient.Image::size)
                             .reversed()
                             .thenComparing(CriClient.Image::id))
@@ -153,7 +153,7 @@ final class NodeStatusReporter {
         }
     }
 
-    private void register(NodeStatus status) {
+    private void registerNode(NodeStatus status) {
         Node created = new NodeBuilder()
                 .withNewMetadata()
                 .withName(settings.name())
@@ -170,7 +170,7 @@ final class NodeStatusReporter {
         api.send("POST", Kind.of(Node.class).path(null) + FIELD_MANAGER_QUERY, "application/json", created);
     }
 
-    private void update(Node existing, NodeStatus status) {
+    private void updateNode(Node existing, NodeStatus status) {
         boolean same = status.equals(lastStatus)
                 && status.getConditions().equals(existing.getStatus().getConditions())
                 && existing.getMetadata()
@@ -193,10 +193,10 @@ final class NodeStatusReporter {
                 "davit.io/kubelet-certificate",
                 server.fingerprint(),
                 LocalVolumeProvisioner.DIRECTORY_ANNOTATION,
-                node.directory().persistentVolumes().toString());
+                node.directory().persistentVolumesDirectory().toString());
     }
 
-    private NodeStatus status(List<NodeCondition> before, Optional<String> problem, Instant now) {
+    private NodeStatus buildStatus(List<NodeCondition> before, Optional<String> problem, Instant now) {
         List<NodeCondition> kubeletConditions = List.of(
                 pressureMonitor.isUnderPressure(EvictionThresholds.MEMORY_AVAILABLE, now)
                         ? condition(
@@ -234,8 +234,8 @@ final class NodeStatusReporter {
         return status.build();
     }
 
-    private static NodeCondition condition(String type, boolean holds, String reason, String message) {
-        return new NodeCondition(null, null, message, reason, holds ? "True" : "False", type);
+    private static NodeCondition condition(String type, boolean isTrue, String reason, String message) {
+        return new NodeCondition(null, null, message, reason, isTrue ? "True" : "False", type);
     }
 
     /** Keeps the timestamps of an unchanged condition, because the Lease is the heartbeat. */

@@ -76,7 +76,7 @@ final class PodEvictor {
                     crossed,
                     crossed.pressure()
                             .selectVictimBy(
-                                    pods.runningPods(), pod -> disk.of(pod).total()));
+                                    pods.runningPods(), pod -> disk.measure(pod).totalBytes()));
         } else {
             imagesReclaimed = true;
             runtime.reclaimImages();
@@ -92,7 +92,7 @@ final class PodEvictor {
         if (!limited.isEmpty()) {
             DiskUsage disk = DiskUsage.onAllFilesystems(node);
             for (Pod pod : limited) {
-                Optional<TerminationReason> exceeded = disk.of(pod).exceededLimit(pod);
+                Optional<TerminationReason> exceeded = disk.measure(pod).exceededLimit(pod);
                 exceeded.ifPresent(reason -> pods.terminate(pod, reason));
                 evicted |= exceeded.isPresent();
             }

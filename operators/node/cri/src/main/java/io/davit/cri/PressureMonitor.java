@@ -34,13 +34,13 @@ final class PressureMonitor {
     }
 
     Optional<CrossedThreshold> memoryPressure(Instant now) {
-        return measure(
+        return checkThreshold(
                 EvictionThresholds.MEMORY_AVAILABLE, "memory", HostInfo.availableMemory(), HostInfo.totalMemory(), now);
     }
 
     Optional<CrossedThreshold> diskPressure(Instant now) {
         File disk = settings.directory().toFile();
-        return measure(
+        return checkThreshold(
                 EvictionThresholds.NODEFS_AVAILABLE,
                 EphemeralStorage.RESOURCE,
                 disk.getUsableSpace(),
@@ -52,7 +52,7 @@ final class PressureMonitor {
         return now.isBefore(lastObserved.getOrDefault(signal, Instant.EPOCH).plus(TRANSITION_PERIOD));
     }
 
-    private Optional<CrossedThreshold> measure(
+    private Optional<CrossedThreshold> checkThreshold(
             String signal, String resource, long available, long capacity, Instant now) {
         long min = settings.eviction().thresholdBytes(signal, capacity);
         if (available >= min) {

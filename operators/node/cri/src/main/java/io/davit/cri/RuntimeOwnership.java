@@ -28,14 +28,14 @@ final class RuntimeOwnership {
     /** Returns the labels for the sandboxes of a node directory, and gives it an ID if it has none. */
     static Map<String, String> labels(Path directory) {
         try {
-            if (id(directory).isEmpty()) {
+            if (nodeId(directory).isEmpty()) {
                 Files.writeString(
                         directory.resolve("id"),
                         UUID.randomUUID().toString(),
                         StandardOpenOption.CREATE,
                         StandardOpenOption.SYNC);
             }
-            return Map.of(NODE_ID_LABEL, id(directory), NODE_DIRECTORY_LABEL, directory.toString());
+            return Map.of(NODE_ID_LABEL, nodeId(directory), NODE_DIRECTORY_LABEL, directory.toString());
         } catch (IOException e) {
             throw NodeException.of("cannot save the node's ID", e);
         }
@@ -46,7 +46,7 @@ final class RuntimeOwnership {
      * recognized by their pods' files.
      */
     static boolean hasForeignSandboxes(Path directory, List<SandboxItem> sandboxes) {
-        String ownId = id(directory);
+        String ownId = nodeId(directory);
         NodeDirectory files = new NodeDirectory(directory);
         return sandboxes.stream()
                         .anyMatch(each -> !each.labels()
@@ -55,23 +55,23 @@ final class RuntimeOwnership {
                 || (!sandboxes.isEmpty()
                         && sandboxes.stream()
                                 .noneMatch(each -> each.labels().containsKey(NODE_ID_LABEL)
-                                        || Files.isDirectory(files.of(each.owner()))));
+                                        || Files.isDirectory(files.podDirectory(each.owner()))));
     }
 
     /** Returns the other data directory that owns sandboxes, if it still exists. */
     static Optional<Path> otherOwner(Path directory, List<SandboxItem> sandboxes) {
-        String ownId = id(directory);
+        String ownId = nodeId(directory);
         return sandboxes.stream()
                 .map(SandboxItem::labels)
                 .filter(labels -> !labels.getOrDefault(NODE_ID_LABEL, ownId).equals(ownId))
                 .flatMap(labels -> Stream.ofNullable(labels.get(NODE_DIRECTORY_LABEL))
                         .map(Path::of)
-                        .filter(other -> id(other).equals(labels.get(NODE_ID_LABEL))))
+                        .filter(other -> nodeId(other).equals(labels.get(NODE_ID_LABEL))))
                 .findFirst()
                 .map(Path::getParent);
     }
 
-    private static String id(Path directory) {
+    private static String nodeId(Path directory) {
         return HostInfo.readFile(directory.resolve("id").toString());
     }
 }

@@ -55,7 +55,7 @@ final class StaticPods {
             for (Path file : files) {
                 String name = file.getFileName().toString();
                 try {
-                    sync(mirrors.remove(name), read(file, node));
+                    sync(mirrors.remove(name), readManifest(file, node));
                     errors.remove(name);
                 } catch (IOException | RuntimeException e) {
                     String error = String.valueOf(e.getMessage());
@@ -65,7 +65,7 @@ final class StaticPods {
                 }
             }
         }
-        mirrors.values().forEach(this::delete);
+        mirrors.values().forEach(this::deleteMirrorPod);
     }
 
     private void sync(@Nullable Pod existing, Pod desired) {
@@ -77,17 +77,17 @@ final class StaticPods {
                             "application/json",
                             desired);
         } else if (!Objects.equals(annotation(existing, MIRROR_ANNOTATION), annotation(desired, MIRROR_ANNOTATION))) {
-            delete(existing);
+            deleteMirrorPod(existing);
         }
     }
 
-    private void delete(Pod mirror) {
+    private void deleteMirrorPod(Pod mirror) {
         if (mirror.getMetadata().getDeletionTimestamp() == null) {
             cluster.api().delete(mirror);
         }
     }
 
-    private Pod read(Path file, Node node) throws IOException {
+    private Pod readManifest(Path file, Node node) throws IOException {
         String text = Files.readString(file).replace("\uFEFF", "").replace("\r\n", "\n");
         Object parsed = cluster.client().getKubernetesSerialization().unmarshal(YamlTabs.toSpaces(text));
         if (!(parsed instanceof Pod pod)

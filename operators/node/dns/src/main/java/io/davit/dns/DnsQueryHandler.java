@@ -73,14 +73,14 @@ final class DnsQueryHandler {
         if (request != null) {
             response.addRecord(request, Section.QUESTION);
         }
-        response.getHeader().setRcode(rcode(header, request, ready, response));
+        response.getHeader().setRcode(resolveAndGetRcode(header, request, ready, response));
         if (query.getOPT() != null) {
             response.addRecord(new OPTRecord(UDP_PAYLOAD_SIZE, 0, 0), Section.ADDITIONAL);
         }
         return Optional.of(response);
     }
 
-    private int rcode(Header header, @Nullable Record request, boolean ready, Message response) {
+    private int resolveAndGetRcode(Header header, @Nullable Record request, boolean ready, Message response) {
         if (header.getOpcode() != Opcode.QUERY) {
             return Rcode.NOTIMP;
         }
@@ -93,20 +93,20 @@ final class DnsQueryHandler {
         if (request.getDClass() != DClass.IN) {
             return Rcode.REFUSED;
         }
-        DnsResponse result = dnsZone.resolve(request.getName().toString(), type(request.getType()));
+        DnsResponse result = dnsZone.resolve(request.getName().toString(), toRecordType(request.getType()));
         if (result.outcome() == DnsResponse.Outcome.OUT_OF_ZONE) {
             return hasUpstream() ? forward(request, response) : Rcode.REFUSED;
         }
         response.getHeader().setFlag(Flags.AA);
         result.records().forEach(each -> response.addRecord(toRecord(each), Section.ANSWER));
-        result.additional().forEach(each -> response.addRecord(toRecord(each), Section.ADDITIONAL));
+        result.additionalRecords().forEach(each -> response.addRecord(toRecord(each), Section.ADDITIONAL));
         if (hasUpstream()
                 && request.getType() != Type.CNAME
                 && !result.records().isEmpty()
                 && result.records().getLast() instanceof DnsRecord.Cname alias
                 && !alias.target().endsWith(ZONE)) {
             // C library resolvers do not follow a CNAME themselves.
-            return forward(Record.newRecord(name(alias.target()), request.getType(), DClass.IN), response);
+            return forward(Record.newRecord(toName(alias.target()), request.getType(), DClass.IN), response);
         }
         if (result.records().isEmpty()) {
             // The SOA record gives the negative caching TTL.
@@ -135,7 +135,7 @@ final class DnsQueryHandler {
         return dnsZone.resolve(ZONE, RecordType.SOA).records();
     }
 
-    private static RecordType type(int type) {
+    private static RecordType toRecordType(int type) {
         return switch (type) {
             case Type.A -> RecordType.A;
             case Type.AAAA -> RecordType.AAAA;
@@ -150,7 +150,7 @@ final class DnsQueryHandler {
     }
 
     private static Record toRecord(DnsRecord record) {
-        Name name = name(record.name());
+        Name name = toName(record.name());
         return switch (record) {
             case DnsRecord.Address found -> {
                 InetAddress address = InetAddress.ofLiteral(found.address());
@@ -158,19 +158,19 @@ final class DnsQueryHandler {
                         ? new ARecord(name, DClass.IN, TTL_SECONDS, address)
                         : new AAAARecord(name, DClass.IN, TTL_SECONDS, address);
             }
-            case DnsRecord.Cname alias -> new CNAMERecord(name, DClass.IN, TTL_SECONDS, name(alias.target()));
+            case DnsRecord.Cname alias -> new CNAMERecord(name, DClass.IN, TTL_SECONDS, toName(alias.target()));
             case DnsRecord.Srv at ->
-                new SRVRecord(name, DClass.IN, TTL_SECONDS, 0, at.weight(), at.port(), name(at.target()));
-            case DnsRecord.Ptr pointer -> new PTRRecord(name, DClass.IN, TTL_SECONDS, name(pointer.target()));
+                new SRVRecord(name, DClass.IN, TTL_SECONDS, 0, at.weight(), at.port(), toName(at.target()));
+            case DnsRecord.Ptr pointer -> new PTRRecord(name, DClass.IN, TTL_SECONDS, toName(pointer.target()));
             case DnsRecord.Txt text -> new TXTRecord(name, DClass.IN, TTL_SECONDS, text.text());
-            case DnsRecord.Ns server -> new NSRecord(name, DClass.IN, TTL_SECONDS, name(server.target()));
+            case DnsRecord.Ns server -> new NSRecord(name, DClass.IN, TTL_SECONDS, toName(server.target()));
             case DnsRecord.Soa zone ->
                 new SOARecord(
                         name,
                         DClass.IN,
                         TTL_SECONDS,
-                        name(zone.server()),
-                        name(zone.mailbox()),
+                        toName(zone.server()),
+                        toName(zone.mailbox()),
                         1,
                         7200,
                         1800,
@@ -179,7 +179,7 @@ final class DnsQueryHandler {
         };
     }
 
-    private static Name name(String text) {
+    private static Name toName(String text) {
         try {
             return Name.fromString(text);
         } catch (TextParseException e) {

@@ -30,13 +30,13 @@ final class DnsServer implements AutoCloseable {
     private static final int DEFAULT_UDP_SIZE = 512;
     private static final int TIMEOUT_MILLIS = 10_000;
     private static final int MAX_CONNECTIONS = 100;
-    private static final int MAX_FORWARDED = 1_000;
+    private static final int MAX_FORWARDED_QUERIES = 1_000;
     private static final int MAX_ATTEMPTS = 20;
 
     private final DatagramSocket udpSocket;
     private final ServerSocket tcpSocket;
     private final DnsQueryHandler dnsQueryHandler;
-    private final Semaphore forwardPermits = new Semaphore(MAX_FORWARDED);
+    private final Semaphore forwardPermits = new Semaphore(MAX_FORWARDED_QUERIES);
     private final Semaphore connectionPermits = new Semaphore(MAX_CONNECTIONS);
     private volatile BooleanSupplier readinessCheck = () -> false;
     private volatile boolean ready;

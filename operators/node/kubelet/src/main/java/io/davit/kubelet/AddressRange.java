@@ -80,7 +80,7 @@ final class AddressRange {
     }
 
     /** Returns the pod's address, which is stable for its lifetime. */
-    synchronized String of(String uid) {
+    synchronized String allocate(String uid) {
         return byPod.computeIfAbsent(uid, any -> {
             int usable = size - RESERVED_ADDRESSES;
             for (int i = 0; i < usable; i++) {

@@ -68,12 +68,12 @@ final class ContainerLifecycle {
                 .withReady(false)
                 .withStarted(false)
                 .withRestartCount(0)
-                .withState(waitingStatus(reason, null))
+                .withState(waitingState(reason, null))
                 .build();
     }
 
-    /** @param restarts {@code Always}, {@code OnFailure} or {@code Never} */
-    ContainerStatus advance(Container container, ContainerStatus reported, String restarts) {
+    /** @param restartPolicy {@code Always}, {@code OnFailure} or {@code Never} */
+    ContainerStatus syncContainer(Container container, ContainerStatus reported, String restartPolicy) {
         ContainerStatus status = reported;
         boolean wasReady = Boolean.TRUE.equals(reported.getReady());
         while (true) {
@@ -99,11 +99,11 @@ final class ContainerLifecycle {
                             podSyncResult.requeueAt(killed.time());
                             return status;
                         }
-                        failure.recordEvents(podSyncResult, restarts);
+                        failure.recordEvents(podSyncResult, restartPolicy);
                         status = terminatedStatus(status, killed);
                     }
                 }
-            } else if (end.isPresent() && !shouldRestart(end.get(), restarts)) {
+            } else if (end.isPresent() && !shouldRestart(end.get(), restartPolicy)) {
                 return status;
             } else if (end.isPresent()
                     && !backoff(status, end.get()).isZero()
@@ -201,7 +201,7 @@ final class ContainerLifecycle {
      * Returns the next retry time. What the pod waits for may be created any moment, so the delay starts short and
      * doubles.
      */
-    static Instant nextAttempt(Pod pod, Instant now, Duration maxBackoff) {
+    static Instant nextRetryTime(Pod pod, Instant now, Duration maxBackoff) {
         Instant start = pod.getStatus() == null || pod.getStatus().getStartTime() == null
                 ? now
                 : Instant.parse(pod.getStatus().getStartTime());
@@ -211,7 +211,7 @@ final class ContainerLifecycle {
 
     private ContainerStatus startFailedStatus(Container container, ContainerStatus status, StartFailed startFailed) {
         boolean pull = startFailed.reason().equals(ERR_IMAGE_PULL);
-        podSyncResult.requeueAt(pull ? now.plus(INITIAL_BACKOFF) : nextAttempt(pod, now, INITIAL_BACKOFF));
+        podSyncResult.requeueAt(pull ? now.plus(INITIAL_BACKOFF) : nextRetryTime(pod, now, INITIAL_BACKOFF));
         boolean again = pull
                 && status.getState().getWaiting() != null
                 && (ERR_IMAGE_PULL.equals(status.getState().getWaiting().getReason())
@@ -222,7 +222,7 @@ final class ContainerLifecycle {
             podSyncResult.addEvent(PodEvent.normal("BackOff", backoff));
             podSyncResult.addEvent(PodEvent.warning(FAILED, "Error: ImagePullBackOff"));
             return new ContainerStatusBuilder(status)
-                    .withState(waitingStatus("ImagePullBackOff", backoff + ": ErrImagePull: " + startFailed.message()))
+                    .withState(waitingState("ImagePullBackOff", backoff + ": ErrImagePull: " + startFailed.message()))
                     .build();
         }
         if (pull) {
@@ -241,7 +241,7 @@ final class ContainerLifecycle {
                 PodEvent.warning(FAILED, "Error: " + (named ? startFailed.reason() : startFailed.message())));
         return new ContainerStatusBuilder(status)
                 .withLastState(status.getState().getTerminated() == null ? status.getLastState() : status.getState())
-                .withState(waitingStatus(startFailed.reason(), startFailed.message()))
+                .withState(waitingState(startFailed.reason(), startFailed.message()))
                 .build();
     }
 
@@ -274,10 +274,10 @@ final class ContainerLifecycle {
             podSyncResult.addEvent(PodEvent.warning(
                     "BackOff", "Back-off restarting failed container %s in pod %s".formatted(name, of)));
         }
-        String backoff = format(backoff(status, end));
+        String backoff = formatBackoff(backoff(status, end));
         return new ContainerStatusBuilder(status)
                 .withLastState(new ContainerStateBuilder().withTerminated(end).build())
-                .withState(waitingStatus(
+                .withState(waitingState(
                         "CrashLoopBackOff",
                         "back-off %s restarting failed container=%s pod=%s".formatted(backoff, name, of)))
                 .build();
@@ -294,8 +294,8 @@ final class ContainerLifecycle {
                 : Optional.ofNullable(status.getLastState().getTerminated());
     }
 
-    private static boolean shouldRestart(ContainerStateTerminated end, String restarts) {
-        return restarts.equals("Always") || (restarts.equals("OnFailure") && end.getExitCode() != 0);
+    private static boolean shouldRestart(ContainerStateTerminated end, String restartPolicy) {
+        return restartPolicy.equals("Always") || (restartPolicy.equals("OnFailure") && end.getExitCode() != 0);
     }
 
     private static Instant restartTime(ContainerStatus status, ContainerStateTerminated end) {
@@ -313,13 +313,13 @@ final class ContainerLifecycle {
         return backoff.compareTo(MAX_BACKOFF) > 0 ? MAX_BACKOFF : backoff;
     }
 
-    private static String format(Duration backoff) {
+    private static String formatBackoff(Duration backoff) {
         return backoff.toMinutes() == 0
                 ? backoff.toSeconds() + "s"
                 : backoff.toMinutes() + "m" + backoff.toSecondsPart() + "s";
     }
 
-    private static ContainerState waitingStatus(String reason, @Nullable String message) {
+    private static ContainerState waitingState(String reason, @Nullable String message) {
         return new ContainerStateBuilder()
                 .withNewWaiting()
                 .withReason(reason)

@@ -37,10 +37,10 @@ public final class KubeletController implements Controller {
     private final NodeAccounts accounts;
 
     /** The nodes that have not joined. */
-    private final Set<String> unjoined = ConcurrentHashMap.newKeySet();
+    private final Set<String> unjoinedNodes = ConcurrentHashMap.newKeySet();
 
     /** The nodes that were requested to join since their last heartbeat. */
-    private final Set<String> joining = ConcurrentHashMap.newKeySet();
+    private final Set<String> joiningNodes = ConcurrentHashMap.newKeySet();
 
     private KubeletController(List<NodeDefinition> nodeDefinitions, ContainerRuntime runtime, NodeAccounts accounts) {
         this.nodeDefinitions = nodeDefinitions;
@@ -48,7 +48,7 @@ public final class KubeletController implements Controller {
         this.accounts = accounts;
         nodeDefinitions.stream()
                 .filter(nodeDefinition -> NodePool.isSpare(nodeDefinition.manifest()))
-                .forEach(nodeDefinition -> unjoined.add(nodeDefinition.name()));
+                .forEach(nodeDefinition -> unjoinedNodes.add(nodeDefinition.name()));
     }
 
     /** Returns default manifests for {@code node1}, {@code node2} and so on. */
@@ -79,8 +79,8 @@ public final class KubeletController implements Controller {
     }
 
     /** Creates nodes for a client that may impersonate them, such as an administrator's. */
-    public static KubeletController impersonated(List<Node> manifests, ContainerRuntime runtime) {
-        return new KubeletController(NodeDefinition.of(manifests), runtime, NodeAccounts.impersonated());
+    public static KubeletController withImpersonation(List<Node> manifests, ContainerRuntime runtime) {
+        return new KubeletController(NodeDefinition.of(manifests), runtime, NodeAccounts.withImpersonation());
     }
 
     /** Creates nodes that authenticate with their own {@linkplain #accounts() tokens}. */
@@ -101,17 +101,17 @@ public final class KubeletController implements Controller {
 
     /** Makes a pool's node join the cluster within seconds. */
     public void join(String node) {
-        joining.add(node);
-        unjoined.remove(node);
+        joiningNodes.add(node);
+        unjoinedNodes.remove(node);
     }
 
     /** Records that a pool's node has left, so that it can join again. */
     public void leave(String node) {
-        unjoined.add(node);
+        unjoinedNodes.add(node);
     }
 
     boolean isUnjoined(String node) {
-        return unjoined.contains(node);
+        return unjoinedNodes.contains(node);
     }
 
     public NodeAccounts accounts() {
@@ -130,7 +130,8 @@ public final class KubeletController implements Controller {
      * Describes the nodes that have not yet registered with this process's kubelet endpoint. Only the leader registers
      * nodes, possibly from other manifests, so any node suffices on a standby.
      */
-    private Optional<String> describeUnregistered(Cache<Node> nodes, KubeletEndpoint kubeletEndpoint, boolean leading) {
+    private Optional<String> describeUnregisteredNodes(
+            Cache<Node> nodes, KubeletEndpoint kubeletEndpoint, boolean leading) {
         if (!leading && nodes.size() > 0) {
             return Optional.empty();
         }
@@ -173,14 +174,14 @@ public final class KubeletController implements Controller {
         KubeletEndpoint kubeletEndpoint = KubeletEndpoint.open(cluster, clients, runtime, pods, isLocal);
         NodeHeartbeats heartbeat =
                 new NodeHeartbeats(cluster, clients, nodes, runtime, kubeletEndpoint, machines.size());
-        PodSynchronizer podSynchronizer = new PodSynchronizer(cluster, clients::of, runtime);
+        PodSynchronizer podSynchronizer = new PodSynchronizer(cluster, clients::forNode, runtime);
         PodIpAllocator addresses = new PodIpAllocator(machines, pods);
         PodAdmitter podAdmitter = new PodAdmitter(pods, nodes);
-        Evictions evictions = new Evictions(
+        EvictionManager evictions = new EvictionManager(
                 pods, podSynchronizer, addresses, () -> kubeletEndpoint.access().usage());
         machines.keySet().forEach(name -> cluster.enqueue(new Key(null, name)));
         ControlPlaneCluster.of(cluster)
-                .addStartupCheck(() -> describeUnregistered(nodes, kubeletEndpoint, cluster.isLeading()));
+                .addStartupCheck(() -> describeUnregisteredNodes(nodes, kubeletEndpoint, cluster.isLeading()));
         return key -> {
             NodeDefinition nodeDefinition = key.namespace() == null ? machines.get(key.name()) : null;
             if (nodeDefinition == null) {
@@ -194,10 +195,10 @@ public final class KubeletController implements Controller {
                                         .map(rejection -> evictions.preemptFor(pod, podAdmitter.shortfall(pod))
                                                 ? Result.requeueAfter(PREEMPTION_POLL_INTERVAL)
                                                 : podSynchronizer.reject(pod, rejection))
-                                        .orElseGet(() -> podSynchronizer.sync(pod, addresses.of(pod))))
+                                        .orElseGet(() -> podSynchronizer.sync(pod, addresses.allocate(pod))))
                         .orElse(Result.done());
             }
-            if (joining.remove(nodeDefinition.name())) {
+            if (joiningNodes.remove(nodeDefinition.name())) {
                 heartbeat.forget(nodeDefinition); // it may have been deleted
             }
             if (isUnjoined(nodeDefinition.name()) && nodes.get(key).isEmpty()) {

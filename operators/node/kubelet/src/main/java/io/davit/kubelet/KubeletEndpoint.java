@@ -64,7 +64,7 @@ record KubeletEndpoint(int port, String fingerprint, PodAccess access) {
 
         @Override
         public ClusterClient api(String node) {
-            return clients.of(node).api();
+            return clients.forNode(node).api();
         }
 
         @Override

@@ -33,11 +33,11 @@ public final class NodeAccounts {
     }
 
     /** Impersonates each node with the agents' client. */
-    static NodeAccounts impersonated() {
+    static NodeAccounts withImpersonation() {
         return new NodeAccounts(Map.of());
     }
 
-    public static String user(String node) {
+    public static String userName(String node) {
         return "system:node:" + node;
     }
 
@@ -47,7 +47,7 @@ public final class NodeAccounts {
     }
 
     /** Returns an interceptor that authenticates requests as the node. */
-    Interceptor of(String node) {
+    Interceptor interceptorFor(String node) {
         String token = tokens.get(node);
         return new Interceptor() {
             @Override
@@ -55,7 +55,7 @@ public final class NodeAccounts {
                 if (token != null) {
                     request.setHeader(TokenRefreshInterceptor.AUTHORIZATION, "Bearer " + token);
                 } else {
-                    request.setHeader("Impersonate-User", user(node));
+                    request.setHeader("Impersonate-User", userName(node));
                     request.setHeader("Impersonate-Group", GROUP);
                 }
             }

@@ -24,14 +24,14 @@ final class NodeClients {
         this.accounts = accounts;
     }
 
-    NodeClient of(String node) {
+    NodeClient forNode(String node) {
         return clients.computeIfAbsent(node, this::connect);
     }
 
     private NodeClient connect(String node) {
         // A node token replaces the client's own token; impersonation is added to it.
         String name = accounts.tokens().isEmpty() ? "impersonation" : TokenRefreshInterceptor.NAME;
-        KubernetesClient client = ClientVariant.of(cluster.client(), name, accounts.of(node));
+        KubernetesClient client = ClientVariant.derive(cluster.client(), name, accounts.interceptorFor(node));
         return new NodeClient(
                 cluster.api().through(client), ControlPlaneCluster.of(cluster).eventsThrough(client));
     }

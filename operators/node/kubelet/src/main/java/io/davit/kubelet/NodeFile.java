@@ -54,7 +54,7 @@ final class NodeFile {
      */
     static List<Node> read(String text) {
         NodeFile file = new NodeFile();
-        file.readAll(documents(text));
+        file.readAll(parseDocuments(text));
         if (!file.errors.isEmpty()) {
             throw new IllegalArgumentException(file.errors.inOneLine());
         }
@@ -64,7 +64,7 @@ final class NodeFile {
         return file.nodes;
     }
 
-    private static List<JsonNode> documents(String text) {
+    private static List<JsonNode> parseDocuments(String text) {
         List<JsonNode> documents = new ArrayList<>();
         try {
             for (Object document : new Load(LoadSettings.builder()
@@ -91,7 +91,7 @@ final class NodeFile {
             String kind = document.text("kind");
             if (LIST_KINDS.contains(kind)) {
                 document.requireKind(kind, "v1");
-                ignore(document, "metadata");
+                ignoreFields(document, "metadata");
                 document.sections("items").forEach(this::readNode);
                 document.end();
             } else {
@@ -110,11 +110,12 @@ final class NodeFile {
         Count count = parseCount(metadata, annotations.remove(COUNT_ANNOTATION));
         Node node = new NodeBuilder()
                 .withNewMetadata()
-                .withLabels(labels(metadata))
+                .withLabels(parseLabels(metadata))
                 .withAnnotations(annotations)
                 .endMetadata()
                 .withNewSpec()
-                .withTaints(spec.sections("taints").stream().map(this::taint).toList())
+                .withTaints(
+                        spec.sections("taints").stream().map(this::parseTaint).toList())
                 .withUnschedulable(spec.flag("unschedulable") ? true : null)
                 .endSpec()
                 .withNewStatus()
@@ -174,7 +175,7 @@ final class NodeFile {
         return Count.SINGLE;
     }
 
-    private Map<String, String> labels(Section metadata) {
+    private Map<String, String> parseLabels(Section metadata) {
         Map<String, String> labels = metadata.textsByName("labels");
         labels.forEach((key, value) -> {
             Labels.key(key).forEach(problem -> errors.invalid(metadata.at("labels"), key, problem));
@@ -184,7 +185,7 @@ final class NodeFile {
         return labels;
     }
 
-    private Taint taint(Section taint) {
+    private Taint parseTaint(Section taint) {
         String effect = taint.text("effect");
         if (!TAINT_EFFECTS.contains(effect)) {
             errors.notSupported(taint.at("effect"), effect, TAINT_EFFECTS);
@@ -194,7 +195,7 @@ final class NodeFile {
                 .withValue(taint.textOrNull("value"))
                 .withEffect(effect)
                 .build();
-        ignore(taint, "timeAdded");
+        ignoreFields(taint, "timeAdded");
         taint.end();
         return read;
     }
@@ -215,17 +216,18 @@ final class NodeFile {
 
     /** Ignores the fields that a cluster populates and a simulated node reports itself, then rejects unknown fields. */
     private static void ignorePopulatedFields(Section metadata, Section spec, Section status) {
-        ignore(metadata, "creationTimestamp", "generation", "managedFields", "resourceVersion", "selfLink", "uid");
-        ignore(metadata, "finalizers", "ownerReferences");
-        ignore(spec, "configSource", "externalID", "podCIDR", "podCIDRs", "providerID");
-        ignore(status, "addresses", "conditions", "config", "daemonEndpoints", "features");
-        ignore(status, "images", "nodeInfo", "phase", "runtimeHandlers", "volumesAttached", "volumesInUse");
+        ignoreFields(
+                metadata, "creationTimestamp", "generation", "managedFields", "resourceVersion", "selfLink", "uid");
+        ignoreFields(metadata, "finalizers", "ownerReferences");
+        ignoreFields(spec, "configSource", "externalID", "podCIDR", "podCIDRs", "providerID");
+        ignoreFields(status, "addresses", "conditions", "config", "daemonEndpoints", "features");
+        ignoreFields(status, "images", "nodeInfo", "phase", "runtimeHandlers", "volumesAttached", "volumesInUse");
         metadata.end();
         spec.end();
         status.end();
     }
 
-    private static void ignore(Section section, String... names) {
+    private static void ignoreFields(Section section, String... names) {
         for (String name : names) {
             section.has(name);
         }

@@ -28,7 +28,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class NodeHeartbeats {
 
-    private static final String JSON = "application/json";
+    private static final String APPLICATION_JSON = "application/json";
     private static final String FIELD_MANAGER_QUERY = "?fieldManager=kubelet";
     private static final Duration DEFAULT_INTERVAL = Duration.ofSeconds(10);
 
@@ -41,7 +41,7 @@ final class NodeHeartbeats {
     private final ContainerRuntime runtime;
     private final KubeletEndpoint kubeletEndpoint;
     private final Duration interval;
-    private final Set<String> registered = ConcurrentHashMap.newKeySet();
+    private final Set<String> registeredNodes = ConcurrentHashMap.newKeySet();
 
     /**
      * @param count the number of nodes in this process
@@ -68,20 +68,20 @@ final class NodeHeartbeats {
         if (existing != null && NodeFault.of(existing) == NodeFault.KUBELET) {
             return Result.requeueAfter(interval);
         }
-        if (registered.add(nodeDefinition.name())) {
+        if (registeredNodes.add(nodeDefinition.name())) {
             initializeNode(nodeDefinition, existing);
         } else if (existing != null && !isStatusCurrent(existing)) {
             updateStatus(nodeDefinition, existing);
         } else if (existing == null) {
             return Result.requeueAfter(interval);
         }
-        NodeLease.renew(api(nodeDefinition), nodeDefinition.name(), interval, cluster.now());
+        NodeLease.renew(apiFor(nodeDefinition), nodeDefinition.name(), interval, cluster.now());
         return Result.requeueAfter(interval);
     }
 
     /** Forgets a node that is not in the cluster, so that it registers when it joins. */
     void forget(NodeDefinition nodeDefinition) {
-        registered.remove(nodeDefinition.name());
+        registeredNodes.remove(nodeDefinition.name());
     }
 
     private void initializeNode(NodeDefinition nodeDefinition, @Nullable Node existing) {
@@ -89,13 +89,13 @@ final class NodeHeartbeats {
             if (existing == null) {
                 String version = cluster.client().getKubernetesVersion().getGitVersion();
                 Node node = kubeletEndpoint.advertiseOn(nodeDefinition.initialNode(version, runtime, cluster.now()));
-                ClusterClient api = nodeDefinition.hasCustomManifest() ? cluster.api() : api(nodeDefinition);
-                api.send("POST", "/api/v1/nodes" + FIELD_MANAGER_QUERY, JSON, node);
+                ClusterClient api = nodeDefinition.hasCustomManifest() ? cluster.api() : apiFor(nodeDefinition);
+                api.send("POST", "/api/v1/nodes" + FIELD_MANAGER_QUERY, APPLICATION_JSON, node);
             } else {
                 updateStatus(nodeDefinition, nodeDefinition.withCapacity(applyManifest(nodeDefinition, existing)));
             }
         } catch (RuntimeException e) {
-            registered.remove(nodeDefinition.name());
+            registeredNodes.remove(nodeDefinition.name());
             throw e;
         }
     }
@@ -109,7 +109,7 @@ final class NodeHeartbeats {
         }
         List<Taint> taints = new ArrayList<>(nodeDefinition.manifest().getSpec().getTaints());
         existing.getSpec().getTaints().stream()
-                .filter(taint -> taints.stream().noneMatch(desired -> isSame(desired, taint)))
+                .filter(taint -> taints.stream().noneMatch(desired -> hasSameKeyAndEffect(desired, taint)))
                 .forEach(taints::add);
         ObjectNode patch = JsonNodeFactory.instance.objectNode();
         patch.putObject("metadata").set("labels", cluster.api().toTree(nodeDefinition.labels()));
@@ -117,7 +117,7 @@ final class NodeHeartbeats {
         return cluster.api().merge(Node.class, existing.getMetadata(), patch, "kubelet");
     }
 
-    private static boolean isSame(Taint one, Taint other) {
+    private static boolean hasSameKeyAndEffect(Taint one, Taint other) {
         return one.getKey().equals(other.getKey()) && one.getEffect().equals(other.getEffect());
     }
 
@@ -128,11 +128,11 @@ final class NodeHeartbeats {
                 .endStatus()
                 .build());
         String path = Kind.of(Node.class).path(null, nodeDefinition.name()) + "/status" + FIELD_MANAGER_QUERY;
-        api(nodeDefinition).send("PUT", path, JSON, healthy);
+        apiFor(nodeDefinition).send("PUT", path, APPLICATION_JSON, healthy);
     }
 
-    private ClusterClient api(NodeDefinition nodeDefinition) {
-        return clients.of(nodeDefinition.name()).api();
+    private ClusterClient apiFor(NodeDefinition nodeDefinition) {
+        return clients.forNode(nodeDefinition.name()).api();
     }
 
     private boolean isStatusCurrent(Node node) {

@@ -31,12 +31,12 @@ final class PodConditions {
             Set.of(READY_TO_START_CONTAINERS, INITIALIZED, READY, CONTAINERS_READY, SCHEDULED);
 
     private final Pod pod;
-    private final List<PodCondition> previous;
+    private final List<PodCondition> previousConditions;
     private final Instant now;
 
-    private PodConditions(Pod pod, List<PodCondition> previous, Instant now) {
+    private PodConditions(Pod pod, List<PodCondition> previousConditions, Instant now) {
         this.pod = pod;
-        this.previous = previous;
+        this.previousConditions = previousConditions;
         this.now = now;
     }
 
@@ -48,7 +48,7 @@ final class PodConditions {
      *
      * @param status the current containers and phase, with the previous conditions
      */
-    static List<PodCondition> of(Pod pod, PodStatus status, boolean initialized, Instant now) {
+    static List<PodCondition> compute(Pod pod, PodStatus status, boolean initialized, Instant now) {
         PodConditions conditions = new PodConditions(pod, status.getConditions(), now);
         List<PodCondition> all = new ArrayList<>();
         status.getConditions().stream()
@@ -56,22 +56,22 @@ final class PodConditions {
                 .forEach(all::add);
         Optional<FalseReason> containers = containersNotReady(pod, status);
         boolean hasSandbox = !PodLifecycle.isTerminal(status.getPhase()) && status.getPodIP() != null;
-        all.add(conditions.of(
+        all.add(conditions.buildCondition(
                 READY_TO_START_CONTAINERS, hasSandbox ? Optional.empty() : Optional.of(new FalseReason("", null))));
-        all.add(conditions.of(
+        all.add(conditions.buildCondition(
                 INITIALIZED, initialized ? Optional.empty() : Optional.of(notInitializedReason(pod, status))));
         if (status.getPhase().equals("Succeeded")) {
             all.getLast().setReason("PodCompleted");
         }
-        all.add(conditions.of(READY, containers.or(() -> gatesNotReady(pod, status))));
-        all.add(conditions.of(CONTAINERS_READY, containers));
-        all.add(conditions.of(SCHEDULED, Optional.empty()));
+        all.add(conditions.buildCondition(READY, containers.or(() -> gatesNotReady(pod, status))));
+        all.add(conditions.buildCondition(CONTAINERS_READY, containers));
+        all.add(conditions.buildCondition(SCHEDULED, Optional.empty()));
         return all;
     }
 
     /** Returns the conditions of a pod that its node terminated. */
     static List<PodCondition> withDisruptionTarget(Pod pod, PodStatus status, String message, Instant now) {
-        List<PodCondition> all = of(pod, status, true, now);
+        List<PodCondition> all = compute(pod, status, true, now);
         all.removeIf(each -> each.getType().equals(DISRUPTION_TARGET));
         all.addFirst(new PodConditionBuilder()
                 .withType(DISRUPTION_TARGET)
@@ -84,9 +84,9 @@ final class PodConditions {
         return all;
     }
 
-    private PodCondition of(String type, Optional<FalseReason> falseReason) {
+    private PodCondition buildCondition(String type, Optional<FalseReason> falseReason) {
         String status = falseReason.isEmpty() ? "True" : "False";
-        String since = previous.stream()
+        String since = previousConditions.stream()
                 .filter(each -> each.getType().equals(type) && status.equals(each.getStatus()))
                 .map(PodCondition::getLastTransitionTime)
                 .filter(Objects::nonNull)
@@ -117,7 +117,7 @@ final class PodConditions {
                 .filter(each -> Boolean.TRUE.equals(each.getReady()))
                 .map(ContainerStatus::getName)
                 .collect(Collectors.toSet());
-        List<String> unready = PodContainers.longRunning(pod)
+        List<String> unready = PodContainers.longRunningContainers(pod)
                 .map(Container::getName)
                 .filter(name -> !ready.contains(name))
                 .toList();
@@ -150,7 +150,7 @@ final class PodConditions {
         List<String> incomplete = new ArrayList<>();
         List<Container> containers = pod.getSpec().getInitContainers();
         for (int i = 0; i < containers.size(); i++) {
-            if (!PodLifecycle.isDone(
+            if (!PodLifecycle.isInitContainerDone(
                     containers.get(i), status.getInitContainerStatuses().get(i))) {
                 incomplete.add(containers.get(i).getName());
             }

@@ -20,12 +20,12 @@ final class PodIpAllocator {
         pods.onChange(this::onChange);
     }
 
-    synchronized PodLifecycle.Addresses of(Pod pod) {
+    synchronized PodLifecycle.Addresses allocate(Pod pod) {
         if (!initialized) {
             pods.all().forEach(this::reserve);
             initialized = true;
         }
-        AddressRange range = range(pod);
+        AddressRange range = addressRangeOf(pod);
         if (range == null) {
             throw new IllegalArgumentException(pod.getMetadata().getName() + " is not on a node of this process");
         }
@@ -33,11 +33,11 @@ final class PodIpAllocator {
                 range.nodeAddress(),
                 IpAddresses.isHostNetwork(pod)
                         ? range.nodeAddress()
-                        : range.of(pod.getMetadata().getUid()));
+                        : range.allocate(pod.getMetadata().getUid()));
     }
 
     private void reserve(Pod pod) {
-        AddressRange range = range(pod);
+        AddressRange range = addressRangeOf(pod);
         if (range != null
                 && !IpAddresses.isHostNetwork(pod)
                 && pod.getStatus() != null
@@ -47,13 +47,13 @@ final class PodIpAllocator {
     }
 
     private synchronized void onChange(ObjectChange<Pod> change) {
-        AddressRange range = range(change.object());
+        AddressRange range = addressRangeOf(change.object());
         if (change.after() == null && range != null) {
             range.release(change.object().getMetadata().getUid());
         }
     }
 
-    private @Nullable AddressRange range(Pod pod) {
+    private @Nullable AddressRange addressRangeOf(Pod pod) {
         NodeDefinition nodeDefinition = nodes.get(pod.getSpec().getNodeName());
         return nodeDefinition == null ? null : nodeDefinition.addresses();
     }

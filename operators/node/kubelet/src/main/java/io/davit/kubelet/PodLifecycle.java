@@ -30,8 +30,8 @@ import java.util.stream.Stream;
  */
 final class PodLifecycle {
 
-    private static final String ALWAYS = "Always";
-    private static final String NEVER = "Never";
+    private static final String RESTART_ALWAYS = "Always";
+    private static final String RESTART_NEVER = "Never";
     private static final String CONTAINER_CREATING = "ContainerCreating";
     private static final String POD_INITIALIZING = "PodInitializing";
     private static final Duration MAX_BACKOFF = Duration.ofSeconds(122);
@@ -92,7 +92,7 @@ final class PodLifecycle {
             PodStatus status = reported.getContainerStatuses().isEmpty()
                     ? reported
                     : lifecycle.terminate(reported, deadline.minusSeconds(grace), deadline);
-            return lifecycle.outcome(status, statuses(status).noneMatch(PodLifecycle::isRunning));
+            return lifecycle.outcome(status, containerStatuses(status).noneMatch(PodLifecycle::isRunning));
         }
         List<PodEvent> missingEvents = new ArrayList<>();
         if (reported.getPodIP() == null) {
@@ -140,7 +140,7 @@ final class PodLifecycle {
             status.setMessage(reason.message());
             status.setConditions(
                     reason.disruptionMessage().isEmpty()
-                            ? PodConditions.of(pod, status, wasInitialized(reported), now)
+                            ? PodConditions.compute(pod, status, wasInitialized(reported), now)
                             : PodConditions.withDisruptionTarget(pod, status, reason.disruptionMessage(), now));
         }
         return lifecycle.outcome(status, false);
@@ -152,13 +152,15 @@ final class PodLifecycle {
      */
     private PodStatus waitForSandbox(PodStatus reported, Addresses addresses, List<PodEvent> missingEvents) {
         missingEvents.forEach(podSyncResult::addEvent);
-        podSyncResult.requeueAt(ContainerLifecycle.nextAttempt(pod, now, MAX_BACKOFF));
+        podSyncResult.requeueAt(ContainerLifecycle.nextRetryTime(pod, now, MAX_BACKOFF));
         if (reported.getPodIP() != null) {
             PodStatus status = new PodStatusBuilder(reported)
-                    .withInitContainerStatuses(observe(spec.getInitContainers(), reported.getInitContainerStatuses()))
-                    .withContainerStatuses(sortedByName(observe(spec.getContainers(), reported.getContainerStatuses())))
+                    .withInitContainerStatuses(
+                            refreshStatus(spec.getInitContainers(), reported.getInitContainerStatuses()))
+                    .withContainerStatuses(
+                            sortedByName(refreshStatus(spec.getContainers(), reported.getContainerStatuses())))
                     .build();
-            status.setConditions(PodConditions.of(pod, status, !"Pending".equals(status.getPhase()), now));
+            status.setConditions(PodConditions.compute(pod, status, !"Pending".equals(status.getPhase()), now));
             return status;
         }
         List<ContainerStatus> first = spec.getInitContainers().stream()
@@ -176,32 +178,34 @@ final class PodLifecycle {
                                 container, first.isEmpty() ? CONTAINER_CREATING : POD_INITIALIZING))
                         .toList()))
                 .build();
-        status.setConditions(PodConditions.of(pod, status, first.isEmpty(), now));
+        status.setConditions(PodConditions.compute(pod, status, first.isEmpty(), now));
         return status;
     }
 
     private PodStatus runContainers(PodStatus reported, Addresses addresses) {
         boolean started = reported.getContainerStatuses().stream()
                 .anyMatch(status -> !hasNeverRun(status)
-                        && (spec.getRestartPolicy().equals(NEVER) || runtime.isInSandbox(pod, status)));
-        boolean complete = isComplete(reported.getContainerStatuses());
+                        && (spec.getRestartPolicy().equals(RESTART_NEVER) || runtime.isInSandbox(pod, status)));
+        boolean complete = areAppContainersFinished(reported.getContainerStatuses());
         List<ContainerStatus> first = complete || hasFailedInit(reported.getInitContainerStatuses())
                 ? reported.getInitContainerStatuses()
                 : runInitContainers(reported.getInitContainerStatuses(), started);
         boolean initialized = started || complete || isInitialized(first);
         List<ContainerStatus> main = new ArrayList<>();
         for (Container container : spec.getContainers()) {
-            ContainerStatus status = find(reported.getContainerStatuses(), container)
+            ContainerStatus status = findStatus(reported.getContainerStatuses(), container)
                     .orElseGet(() -> ContainerLifecycle.waitingStatus(
                             container, spec.getInitContainers().isEmpty() ? CONTAINER_CREATING : POD_INITIALIZING));
             main.add(
                     initialized
-                            ? containerLifecycle.advance(container, status, spec.getRestartPolicy())
-                            : observe(container, status));
+                            ? containerLifecycle.syncContainer(container, status, spec.getRestartPolicy())
+                            : refreshStatus(container, status));
         }
-        if (isComplete(main) || hasFailedInit(first)) {
+        if (areAppContainersFinished(main) || hasFailedInit(first)) {
             Instant requestedAt = lastFinishTime(
-                    isComplete(main) ? main : failedInitContainers(first).toList());
+                    areAppContainersFinished(main)
+                            ? main
+                            : failedInitContainers(first).toList());
             first = stopInReverse(
                     first,
                     false,
@@ -211,13 +215,13 @@ final class PodLifecycle {
         List<ContainerStatus> debugging = new ArrayList<>();
         for (EphemeralContainer each : spec.getEphemeralContainers()) {
             Container container = PodContainers.toContainer(each);
-            debugging.add(containerLifecycle.advance(
+            debugging.add(containerLifecycle.syncContainer(
                     container,
-                    find(reported.getEphemeralContainerStatuses(), container)
+                    findStatus(reported.getEphemeralContainerStatuses(), container)
                             .orElseGet(() -> ContainerLifecycle.waitingStatus(container, CONTAINER_CREATING)),
-                    NEVER));
+                    RESTART_NEVER));
         }
-        String phase = phase(first, initialized, main);
+        String phase = computePhase(first, initialized, main);
         PodStatus status = new PodStatusBuilder(reported)
                 .withPhase(phase)
                 .withObservedGeneration(pod.getMetadata().getGeneration())
@@ -230,29 +234,30 @@ final class PodLifecycle {
                 .withContainerStatuses(sortedByName(main))
                 .withEphemeralContainerStatuses(debugging)
                 .build();
-        status.setConditions(PodConditions.of(pod, status, initialized, now));
+        status.setConditions(PodConditions.compute(pod, status, initialized, now));
         return status;
     }
 
     /** Updates the status of a running container without starting any. */
-    private ContainerStatus observe(Container container, ContainerStatus status) {
-        return isRunning(status) ? containerLifecycle.advance(container, status, NEVER) : status;
+    private ContainerStatus refreshStatus(Container container, ContainerStatus status) {
+        return isRunning(status) ? containerLifecycle.syncContainer(container, status, RESTART_NEVER) : status;
     }
 
-    private List<ContainerStatus> observe(List<Container> all, List<ContainerStatus> reported) {
+    private List<ContainerStatus> refreshStatus(List<Container> all, List<ContainerStatus> reported) {
         return all.stream()
-                .flatMap(container -> find(reported, container).map(status -> observe(container, status)).stream())
+                .flatMap(container ->
+                        findStatus(reported, container).map(status -> refreshStatus(container, status)).stream())
                 .toList();
     }
 
     /** Returns whether all app containers have terminated and none will restart. */
-    private boolean isComplete(List<ContainerStatus> main) {
+    private boolean areAppContainersFinished(List<ContainerStatus> main) {
         String policy = spec.getRestartPolicy();
         return !main.isEmpty()
-                && !policy.equals(ALWAYS)
+                && !policy.equals(RESTART_ALWAYS)
                 && main.stream()
                         .allMatch(status -> exitCode(status)
-                                .filter(code -> code == 0 || policy.equals(NEVER))
+                                .filter(code -> code == 0 || policy.equals(RESTART_NEVER))
                                 .isPresent());
     }
 
@@ -273,7 +278,7 @@ final class PodLifecycle {
         List<ContainerStatus> statuses = new ArrayList<>();
         boolean canStart = true;
         for (Container container : spec.getInitContainers()) {
-            ContainerStatus status = find(reported, container)
+            ContainerStatus status = findStatus(reported, container)
                     .orElseGet(() -> ContainerLifecycle.waitingStatus(container, POD_INITIALIZING));
             if (!started && mustRerun(container, status)) {
                 int restarts = status.getRestartCount();
@@ -281,55 +286,59 @@ final class PodLifecycle {
                 status.setRestartCount(restarts + 1);
             }
             status = canStart || started
-                    ? containerLifecycle.advance(container, status, restarts(container))
-                    : observe(container, status);
+                    ? containerLifecycle.syncContainer(container, status, initRestartPolicy(container))
+                    : refreshStatus(container, status);
             statuses.add(
-                    !isSidecar(container) && isDone(container, status)
+                    !isSidecar(container) && isInitContainerDone(container, status)
                             ? new ContainerStatusBuilder(status).withReady(true).build()
                             : status);
-            canStart &= isDone(container, status);
+            canStart &= isInitContainerDone(container, status);
         }
         return statuses;
     }
 
     private boolean mustRerun(Container init, ContainerStatus status) {
         return !isSidecar(init)
-                && isDone(init, status)
-                && !spec.getRestartPolicy().equals(NEVER)
+                && isInitContainerDone(init, status)
+                && !spec.getRestartPolicy().equals(RESTART_NEVER)
                 && !runtime.isInSandbox(pod, status);
     }
 
-    private String restarts(Container init) {
-        return isSidecar(init) ? ALWAYS : spec.getRestartPolicy().equals(NEVER) ? NEVER : "OnFailure";
+    private String initRestartPolicy(Container init) {
+        return isSidecar(init)
+                ? RESTART_ALWAYS
+                : spec.getRestartPolicy().equals(RESTART_NEVER) ? RESTART_NEVER : "OnFailure";
     }
 
     private boolean isInitialized(List<ContainerStatus> statuses) {
         for (int i = 0; i < statuses.size(); i++) {
-            if (!isDone(spec.getInitContainers().get(i), statuses.get(i))) {
+            if (!isInitContainerDone(spec.getInitContainers().get(i), statuses.get(i))) {
                 return false;
             }
         }
         return true;
     }
 
-    static boolean isDone(Container init, ContainerStatus status) {
+    static boolean isInitContainerDone(Container init, ContainerStatus status) {
         return isSidecar(init)
                 ? Boolean.TRUE.equals(status.getStarted())
                 : status.getState().getTerminated() != null
                         && status.getState().getTerminated().getExitCode() == 0;
     }
 
-    private String phase(List<ContainerStatus> first, boolean initialized, List<ContainerStatus> main) {
+    private String computePhase(List<ContainerStatus> initStatuses, boolean initialized, List<ContainerStatus> main) {
         if (!initialized) {
-            return hasFailedInit(first) && first.stream().noneMatch(PodLifecycle::isRunning) ? "Failed" : "Pending";
+            return hasFailedInit(initStatuses) && initStatuses.stream().noneMatch(PodLifecycle::isRunning)
+                    ? "Failed"
+                    : "Pending";
         }
         if (main.stream().anyMatch(PodLifecycle::hasNeverRun)) {
             return "Pending";
         }
         boolean finished = main.stream().allMatch(status -> status.getState().getTerminated() != null);
         if (!finished
-                || spec.getRestartPolicy().equals(ALWAYS)
-                || first.stream().anyMatch(PodLifecycle::isRunning)) {
+                || spec.getRestartPolicy().equals(RESTART_ALWAYS)
+                || initStatuses.stream().anyMatch(PodLifecycle::isRunning)) {
             return "Running";
         }
         return terminalPhase(main);
@@ -341,8 +350,8 @@ final class PodLifecycle {
 
     /** Stops the app containers together, then the sidecars. The phase is final once none is running. */
     private PodStatus terminate(PodStatus reported, Instant requestedAt, Instant deadline) {
-        List<ContainerStatus> main =
-                sortedByName(stop(spec.getContainers(), reported.getContainerStatuses(), requestedAt, deadline));
+        List<ContainerStatus> main = sortedByName(
+                stopContainers(spec.getContainers(), reported.getContainerStatuses(), requestedAt, deadline));
         boolean blocked = main.stream().anyMatch(PodLifecycle::isRunning);
         List<Container> debugging = spec.getEphemeralContainers().stream()
                 .map(PodContainers::toContainer)
@@ -353,27 +362,27 @@ final class PodLifecycle {
                 .withInitContainerStatuses(
                         stopInReverse(reported.getInitContainerStatuses(), blocked, requestedAt, deadline))
                 .withEphemeralContainerStatuses(
-                        stop(debugging, reported.getEphemeralContainerStatuses(), requestedAt, deadline))
+                        stopContainers(debugging, reported.getEphemeralContainerStatuses(), requestedAt, deadline))
                 .build();
-        if (statuses(status).noneMatch(PodLifecycle::isRunning)) {
+        if (containerStatuses(status).noneMatch(PodLifecycle::isRunning)) {
             status.setPhase(terminalPhase(main));
             if (wasInitialized(reported)) {
                 status.setContainerStatuses(
                         main.stream().map(ContainerLifecycle::abandonedStatus).toList());
             }
         }
-        status.setConditions(PodConditions.of(pod, status, wasInitialized(reported), now));
+        status.setConditions(PodConditions.compute(pod, status, wasInitialized(reported), now));
         return status;
     }
 
-    private boolean hasFailedInit(List<ContainerStatus> first) {
-        return failedInitContainers(first).findAny().isPresent();
+    private boolean hasFailedInit(List<ContainerStatus> initStatuses) {
+        return failedInitContainers(initStatuses).findAny().isPresent();
     }
 
-    private Stream<ContainerStatus> failedInitContainers(List<ContainerStatus> first) {
+    private Stream<ContainerStatus> failedInitContainers(List<ContainerStatus> initStatuses) {
         return spec.getInitContainers().stream()
-                .filter(container -> restarts(container).equals(NEVER))
-                .flatMap(container -> find(first, container).stream())
+                .filter(container -> initRestartPolicy(container).equals(RESTART_NEVER))
+                .flatMap(container -> findStatus(initStatuses, container).stream())
                 .filter(status -> exitCode(status).orElse(0) != 0);
     }
 
@@ -398,7 +407,7 @@ final class PodLifecycle {
         List<ContainerStatus> statuses = new ArrayList<>();
         for (Container container : spec.getInitContainers().reversed()) {
             boolean waits = blocked || statuses.stream().anyMatch(PodLifecycle::isRunning);
-            find(reported, container).ifPresent(status -> {
+            findStatus(reported, container).ifPresent(status -> {
                 if (waits && isRunning(status)) {
                     runtime.startPreStop(pod, container, deadline);
                 }
@@ -408,11 +417,11 @@ final class PodLifecycle {
         return statuses;
     }
 
-    private List<ContainerStatus> stop(
+    private List<ContainerStatus> stopContainers(
             List<Container> all, List<ContainerStatus> reported, Instant requestedAt, Instant deadline) {
         List<ContainerStatus> statuses = new ArrayList<>();
         for (Container container : all) {
-            find(reported, container)
+            findStatus(reported, container)
                     .ifPresent(
                             status -> statuses.add(containerLifecycle.stop(container, status, requestedAt, deadline)));
         }
@@ -420,7 +429,7 @@ final class PodLifecycle {
     }
 
     static boolean isSidecar(Container init) {
-        return ALWAYS.equals(init.getRestartPolicy());
+        return RESTART_ALWAYS.equals(init.getRestartPolicy());
     }
 
     static boolean isTerminal(String phase) {
@@ -440,7 +449,7 @@ final class PodLifecycle {
         return Optional.ofNullable(status.getState().getTerminated()).map(ContainerStateTerminated::getExitCode);
     }
 
-    private static Stream<ContainerStatus> statuses(PodStatus status) {
+    private static Stream<ContainerStatus> containerStatuses(PodStatus status) {
         return Stream.of(
                         status.getInitContainerStatuses(),
                         status.getContainerStatuses(),
@@ -448,7 +457,7 @@ final class PodLifecycle {
                 .flatMap(List::stream);
     }
 
-    private static Optional<ContainerStatus> find(List<ContainerStatus> statuses, Container container) {
+    private static Optional<ContainerStatus> findStatus(List<ContainerStatus> statuses, Container container) {
         return statuses.stream()
                 .filter(status -> status.getName().equals(container.getName()))
                 .findFirst();

@@ -28,7 +28,7 @@ import java.util.function.UnaryOperator;
 /** The kubelet's sync logic for the pods that are bound to a node of this process. */
 public final class PodSynchronizer {
 
-    private static final String JSON = "application/json";
+    private static final String APPLICATION_JSON = "application/json";
     private static final String MERGE_PATCH = "application/merge-patch+json";
     private static final String NAME = "kubelet";
 
@@ -81,7 +81,7 @@ public final class PodSynchronizer {
 
     /** Records an Event for a pod. */
     public void recordEvent(Pod pod, Events.Type type, String reason, String message) {
-        client(pod).events().from(NAME).record(pod, type, reason, message);
+        clientFor(pod).events().from(NAME).record(pod, type, reason, message);
     }
 
     private static PodLifecycle.Addresses reportedAddresses(Pod pod, String nodeAddress) {
@@ -104,7 +104,7 @@ public final class PodSynchronizer {
     private RequiredReferences requiredReferences(Pod pod) {
         String namespace = pod.getMetadata().getNamespace();
         return new RequiredReferences(
-                namespace, ConfigSources.of(api(pod), namespace), Simulation.isSimulated(runtime.version()));
+                namespace, ConfigSources.of(apiFor(pod), namespace), Simulation.isSimulated(runtime.version()));
     }
 
     /** Marks a pod that was not admitted as failed. */
@@ -125,7 +125,8 @@ public final class PodSynchronizer {
         try {
             boolean changed = !outcome.status().equals(pod.getStatus());
             if (changed) {
-                api(pod).send(
+                apiFor(pod)
+                        .send(
                                 "PATCH",
                                 path(pod) + "/status?fieldManager=" + NAME,
                                 MERGE_PATCH,
@@ -168,15 +169,15 @@ public final class PodSynchronizer {
         DeleteOptions options = new DeleteOptions();
         options.setGracePeriodSeconds(0L);
         options.setPreconditions(new Preconditions(null, meta.getUid()));
-        api(pod).send("DELETE", path(pod), JSON, options);
+        apiFor(pod).send("DELETE", path(pod), APPLICATION_JSON, options);
     }
 
-    private NodeClients.NodeClient client(Pod pod) {
+    private NodeClients.NodeClient clientFor(Pod pod) {
         return clients.apply(pod.getSpec().getNodeName());
     }
 
-    private ClusterClient api(Pod pod) {
-        return client(pod).api();
+    private ClusterClient apiFor(Pod pod) {
+        return clientFor(pod).api();
     }
 
     private static String path(Pod pod) {

@@ -66,7 +66,7 @@ class NodeFileTest {
 
     @Test
     void aCountRangeCreatesANodePool() {
-        KubeletController controller = KubeletController.impersonated(
+        KubeletController controller = KubeletController.withImpersonation(
                 KubeletController.parseNodes(MULTI_ZONE_NODES.replace("\"3\"", "1-3")), new SimulatedRuntime());
 
         assertThat(controller.pools()).singleElement().satisfies(pool -> {

@@ -322,7 +322,7 @@ class PodLifecycleTest {
     }
 
     @Test
-    void aMissingSecretIsAttributedToSimulatedHooks() {
+    void missingSecretEventsMentionThatThePodIsSimulated() {
         var unusedVolume = syncAt(Duration.ZERO, pod("", "volumes: [{name: tls, secret: {secretName: admission}}]"));
         var unusedVariable = syncAt(
                 Duration.ZERO, pod("", "containers: [{name: c, image: i, envFrom: [{secretRef: {name: redis}}]}]"));

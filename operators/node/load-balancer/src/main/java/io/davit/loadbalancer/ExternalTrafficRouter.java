@@ -46,7 +46,7 @@ final class ExternalTrafficRouter {
         accept(client, from -> {
             NetworkState network = informers.state();
             List<String> nodes = network.nodes().stream()
-                    .flatMap(node -> IpAddresses.of(node).stream().limit(1))
+                    .flatMap(node -> IpAddresses.ipsOf(node).stream().limit(1))
                     .toList();
             ConnectionTrace last = null;
             for (String node : nodes) {

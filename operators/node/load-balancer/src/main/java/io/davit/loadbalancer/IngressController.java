@@ -72,11 +72,11 @@ public final class IngressController implements Controller {
         cluster.enqueue(INGRESS_CLASS_KEY);
         Worker work = new Worker(cluster, ingresses, live);
         cluster.onStop(work::close);
-        return key -> key.equals(INGRESS_CLASS_KEY) ? ensureClass(cluster, classes) : work.sync(key);
+        return key -> key.equals(INGRESS_CLASS_KEY) ? ensureIngressClass(cluster, classes) : work.sync(key);
     }
 
     /** The class is not marked as the default, so that it neither changes Ingresses nor competes with another class. */
-    private Result ensureClass(Cluster cluster, Cache<IngressClass> classes) {
+    private Result ensureIngressClass(Cluster cluster, Cache<IngressClass> classes) {
         if (classes.get(INGRESS_CLASS_KEY).isEmpty()) {
             cluster.api()
                     .apply(
@@ -114,7 +114,7 @@ public final class IngressController implements Controller {
 
         private Result sync(Ingress ingress) {
             IngressMatcher matcher = IngressMatcher.builtIn(informers.state());
-            warn(ingress, matcher);
+            warnOfUnsupportedAnnotations(ingress, matcher);
             try {
                 if (matcher.serves(ingress)) {
                     startProxy();
@@ -132,9 +132,9 @@ public final class IngressController implements Controller {
             }
         }
 
-        private void warn(Ingress ingress, IngressMatcher matcher) {
+        private void warnOfUnsupportedAnnotations(Ingress ingress, IngressMatcher matcher) {
             Optional<IngressRoute> blocked = matcher.blocked(ingress);
-            List<String> ignored = IngressAnnotations.ignored(ingress);
+            List<String> ignored = IngressAnnotations.ignoredAnnotations(ingress);
             if (blocked.isPresent()) {
                 recordEvent(
                         ingress,

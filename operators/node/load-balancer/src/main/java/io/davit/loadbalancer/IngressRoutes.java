@@ -51,18 +51,18 @@ final class IngressRoutes implements HttpRouter {
     }
 
     /** Returns a resolver that connects directly to the pod IP. Simulated pods may be left from an earlier start. */
-    static PodAddressResolver direct(NetworkInformers live) {
-        return podPort -> live.state().pod(podPort.podKey()).stream()
+    static PodAddressResolver direct(NetworkInformers informers) {
+        return podPort -> informers.state().pod(podPort.podKey()).stream()
                 .filter(pod -> pod.getStatus().getContainerStatuses().stream()
                         .noneMatch(container -> Simulation.isSimulated(container.getContainerID())))
-                .flatMap(pod -> IpAddresses.of(pod).stream())
+                .flatMap(pod -> IpAddresses.ipsOf(pod).stream())
                 .findFirst()
                 .map(address -> new InetSocketAddress(InetAddress.ofLiteral(address), podPort.port()))
                 .orElseThrow(() -> new IOException("pod " + podPort.podKey() + " is simulated or has no address"));
     }
 
     @Override
-    public Destination of(String client, Request request) throws IOException {
+    public Destination route(String client, Request request) throws IOException {
         NetworkState network = informers.state();
         IngressMatcher matcher = IngressMatcher.builtIn(network);
         IngressRoute route = matcher.route(request);

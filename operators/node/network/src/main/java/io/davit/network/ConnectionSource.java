@@ -32,7 +32,7 @@ record ConnectionSource(Peer peer, @Nullable Pod pod, String namespace) {
             return fromIp(ip, namespace, network);
         }
         Optional<Node> node = network.node(text.startsWith("node/") ? text.substring("node/".length()) : text);
-        Optional<Pod> pod = text.startsWith("node/") ? Optional.empty() : pod(text, namespace, network);
+        Optional<Pod> pod = text.startsWith("node/") ? Optional.empty() : findPod(text, namespace, network);
         return pod.map(ConnectionSource::of)
                 .or(() -> node.map(found -> new ConnectionSource(Peer.of(found), null, namespace)))
                 .orElseThrow(() -> new ConnectionException(
@@ -53,7 +53,7 @@ record ConnectionSource(Peer peer, @Nullable Pod pod, String namespace) {
     }
 
     /** Resolves a pod reference such as {@code web-0}, {@code pod/web-0} or {@code shop/web-0}. */
-    static Optional<Pod> pod(String text, String namespace, NetworkState network) {
+    static Optional<Pod> findPod(String text, String namespace, NetworkState network) {
         int slash = text.indexOf('/');
         String before = slash < 0 ? "pod" : text.substring(0, slash);
         return network.pod(new Key(before.equals("pod") ? namespace : before, text.substring(slash + 1)));

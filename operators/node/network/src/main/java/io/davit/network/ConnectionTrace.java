@@ -63,12 +63,14 @@ public record ConnectionTrace(String from, String to, List<Step> steps, List<Bra
     }
 
     public Reachability reachability() {
-        Result common = worst(steps);
+        Result common = worstResult(steps);
         if (common.isFailure()) {
             return Reachability.NO;
         }
-        List<Result> ends =
-                branches.stream().map(each -> worst(each.steps())).distinct().toList();
+        List<Result> ends = branches.stream()
+                .map(each -> worstResult(each.steps()))
+                .distinct()
+                .toList();
         if (!ends.isEmpty() && ends.stream().allMatch(Result::isFailure)) {
             return Reachability.NO;
         }
@@ -78,7 +80,7 @@ public record ConnectionTrace(String from, String to, List<Step> steps, List<Bra
         return common == Result.UNSURE || ends.contains(Result.UNSURE) ? Reachability.UNSURE : Reachability.YES;
     }
 
-    private static Result worst(List<Step> steps) {
+    private static Result worstResult(List<Step> steps) {
         return steps.stream().map(Step::result).max(Result::compareTo).orElse(Result.PASSES);
     }
 
@@ -86,7 +88,7 @@ public record ConnectionTrace(String from, String to, List<Step> steps, List<Bra
     public Optional<Step> decisiveStep() {
         List<Step> all = Stream.concat(steps.stream(), branches.stream().flatMap(each -> each.steps().stream()))
                 .toList();
-        Result worst = worst(all);
+        Result worst = worstResult(all);
         return worst == Result.PASSES
                 ? Optional.empty()
                 : all.stream()
@@ -103,11 +105,11 @@ public record ConnectionTrace(String from, String to, List<Step> steps, List<Bra
         if (groups.size() <= 1) {
             List<Step> all = new ArrayList<>(steps);
             groups.keySet().forEach(all::addAll);
-            return text.append(table(all)).toString();
+            return text.append(formatTable(all)).toString();
         }
-        text.append(table(steps));
+        text.append(formatTable(steps));
         groups.forEach((more, endpoints) ->
-                text.append("\nAt ").append(abbreviate(endpoints)).append(":\n").append(table(more)));
+                text.append("\nAt ").append(abbreviate(endpoints)).append(":\n").append(formatTable(more)));
         return text.toString();
     }
 
@@ -136,7 +138,7 @@ public record ConnectionTrace(String from, String to, List<Step> steps, List<Bra
                 + (all.size() > MAX_LISTED ? " and " + (all.size() - MAX_LISTED) + " more" : "");
     }
 
-    private static String table(List<Step> steps) {
+    private static String formatTable(List<Step> steps) {
         TextTable table = new TextTable();
         table.add(List.of("STEP", "RESULT", "BECAUSE"));
         steps.forEach(step -> table.add(List.of(step.name(), step.result().toString(), step.because())));

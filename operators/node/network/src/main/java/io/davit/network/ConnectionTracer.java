@@ -72,7 +72,7 @@ final class ConnectionTracer {
      * @param to the destination, as the user wrote it
      */
     ConnectionTrace trace(String to) {
-        List<Branch> branches = branches();
+        List<Branch> branches = traceBranches();
         return new ConnectionTrace(connectionSource.toString(), to, steps, branches, entry);
     }
 
@@ -82,7 +82,7 @@ final class ConnectionTracer {
         return new ConnectionTrace(connectionSource.toString(), target.host() + target.path(), steps, branches, entry);
     }
 
-    private List<Branch> branches() {
+    private List<Branch> traceBranches() {
         Ip ip = target.ip();
         if (ip != null) {
             return traceToAddress(ip);
@@ -92,14 +92,14 @@ final class ConnectionTracer {
             String kind = target.host().substring(0, slash);
             return kind.equals("service") || kind.equals("svc")
                     ? traceByServiceName(target.host().substring(slash + 1))
-                    : ConnectionSource.pod(target.host(), connectionSource.namespace(), network)
+                    : ConnectionSource.findPod(target.host(), connectionSource.namespace(), network)
                             .map(this::traceToPod)
                             .orElseThrow(() -> new ConnectionException("there is no pod " + target.host()));
         }
         if (connectionSource.pod() != null) {
             return traceViaDns(connectionSource.pod());
         }
-        return target.isUrl() && service(target.host()).isEmpty()
+        return target.isUrl() && findService(target.host()).isEmpty()
                 ? traceThroughIngress(new IngressMatcher(network))
                 : traceByServiceName(target.host());
     }
@@ -109,7 +109,7 @@ final class ConnectionTracer {
         PodResolver.Resolution found = resolver.resolve(target.host(), dnsZone);
         boolean outside = found.outcome() == Outcome.OUT_OF_ZONE && isExternalName(target.host());
         if (found.outcome() != Outcome.KNOWN && !outside) {
-            Optional<Pod> targetPod = ConnectionSource.pod(target.host(), connectionSource.namespace(), network);
+            Optional<Pod> targetPod = ConnectionSource.findPod(target.host(), connectionSource.namespace(), network);
             if (targetPod.isPresent()) {
                 addPassedStep(
                         "Name", "pods have no short name in DNS: using the address of pod " + Key.of(targetPod.get()));
@@ -191,11 +191,11 @@ final class ConnectionTracer {
     /** Returns the Service that a name such as {@code web-0.peers} belongs to. */
     private Optional<Service> governingService(String name) {
         int dot = name.indexOf('.');
-        return dot < 0 ? Optional.empty() : service(name.substring(dot + 1));
+        return dot < 0 ? Optional.empty() : findService(name.substring(dot + 1));
     }
 
     private String unknownNameMessage() {
-        Key desired = key(target.host());
+        Key desired = serviceKey(target.host());
         Service governing = governingService(target.host()).orElse(null);
         if (governing != null && !network.hasNamespace(Objects.requireNonNullElse(desired.namespace(), ""))) {
             return "no ready endpoint of Service %s has the name %s".formatted(Key.of(governing), desired.name());
@@ -211,43 +211,45 @@ final class ConnectionTracer {
         return "there is no Service " + desired + (others.isEmpty() ? "" : "; did you mean " + others);
     }
 
-    private Key key(String name) {
+    private Key serviceKey(String name) {
         String[] labels = name.split("\\.");
         return new Key(labels.length > 1 ? labels[1] : connectionSource.namespace(), labels[0]);
     }
 
-    private Optional<Service> service(String name) {
-        return network.service(key(name));
+    private Optional<Service> findService(String name) {
+        return network.service(serviceKey(name));
     }
 
     /**
      * Resolves a Service without DNS, for clients that do not use the cluster DNS and for explicit Service references.
      */
     private List<Branch> traceByServiceName(String name) {
-        Service service = service(name).orElse(null);
+        Service service = findService(name).orElse(null);
         if (service == null) {
-            return ConnectionSource.pod(name, connectionSource.namespace(), network)
+            return ConnectionSource.findPod(name, connectionSource.namespace(), network)
                     .map(this::traceToPod)
-                    .orElseThrow(() -> new ConnectionException("there is no Service or pod " + key(name)));
+                    .orElseThrow(() -> new ConnectionException("there is no Service or pod " + serviceKey(name)));
         }
         if (Frontend.isAlias(service)) {
             addPassedStep(
                     "Service",
                     "%s is an alias for %s"
-                            .formatted(key(name), service.getSpec().getExternalName()));
+                            .formatted(serviceKey(name), service.getSpec().getExternalName()));
             return traceToExternal(null);
         }
         if (Frontend.isHeadless(service)) {
             return failAt(
                     "Service",
-                    "%s is headless: its endpoints can be found only through the cluster DNS".formatted(key(name)));
+                    "%s is headless: its endpoints can be found only through the cluster DNS"
+                            .formatted(serviceKey(name)));
         }
         return connectionSource.origin() != Origin.OUTSIDE
                 ? traceToService(service, EntryPoint.CLUSTER_IP)
                 : entryPointOf(service)
                         .map(entryPoint -> traceToService(service, entryPoint))
                         .orElseGet(() -> failAt(
-                                "Service", "%s is of type ClusterIP: it has no external address".formatted(key(name))));
+                                "Service",
+                                "%s is of type ClusterIP: it has no external address".formatted(serviceKey(name))));
     }
 
     private static Optional<EntryPoint> entryPointOf(Service service) {
@@ -267,7 +269,7 @@ final class ConnectionTracer {
         List<Service> services = network.servicesAt(address);
         if (!services.isEmpty()) {
             Service service = services.stream()
-                    .filter(each -> frontend(each).isPresent())
+                    .filter(each -> findFrontend(each).isPresent())
                     .findFirst()
                     .orElse(services.getFirst());
             EntryPoint entryPoint = IpAddresses.clusterIps(service).contains(address)
@@ -317,7 +319,7 @@ final class ConnectionTracer {
     }
 
     private List<Branch> traceToPod(Pod pod) {
-        String address = IpAddresses.of(pod).stream().findFirst().orElse(null);
+        String address = IpAddresses.ipsOf(pod).stream().findFirst().orElse(null);
         if (address == null) {
             return failAt("Pod", Key.of(pod) + " has no address yet");
         }
@@ -372,7 +374,7 @@ final class ConnectionTracer {
         return List.of();
     }
 
-    private Optional<Frontend> frontend(Service service) {
+    private Optional<Frontend> findFrontend(Service service) {
         List<Frontend> all = Frontend.of(service).stream()
                 .filter(each -> each.protocol().equals(protocol))
                 .toList();
@@ -393,7 +395,7 @@ final class ConnectionTracer {
     }
 
     private List<Branch> traceToService(Service service, EntryPoint entryPoint) {
-        Frontend frontend = frontend(service).orElse(null);
+        Frontend frontend = findFrontend(service).orElse(null);
         if (frontend == null) {
             return failAt(
                     "Service",
@@ -510,7 +512,7 @@ final class ConnectionTracer {
                     controller,
                     new DestinationPort(portNumber("specify a port"), protocol, List.of())));
         }
-        Frontend frontend = frontend(service, route.backend());
+        Frontend frontend = findFrontend(service, route.backend());
         if (frontend == null) {
             return failAt(
                     "Service",
@@ -534,7 +536,7 @@ final class ConnectionTracer {
                 .toList();
     }
 
-    private static @Nullable Frontend frontend(Service service, IngressServiceBackend backend) {
+    private static @Nullable Frontend findFrontend(Service service, IngressServiceBackend backend) {
         return Frontend.of(service).stream()
                 .filter(each -> backend.getPort() != null
                         && (backend.getPort().getNumber() == null

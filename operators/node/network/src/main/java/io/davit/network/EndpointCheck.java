@@ -55,7 +55,7 @@ final class EndpointCheck {
         Peer to = Peer.of(pod);
         List<Step> steps = new ArrayList<>();
         steps.add(checkEgress(from, to, port));
-        steps.add(step("Ingress policy", evaluator.evaluateIngress(from, to, port)));
+        steps.add(policyStep("Ingress policy", evaluator.evaluateIngress(from, to, port)));
         steps.add(checkListening(pod, number));
         return new ConnectionTrace.Branch(
                 address + " (" + Key.of(pod) + ")",
@@ -64,10 +64,10 @@ final class EndpointCheck {
     }
 
     Step checkEgress(Peer from, Peer to, DestinationPort port) {
-        return step("Egress policy", evaluator.evaluateEgress(from, to, port));
+        return policyStep("Egress policy", evaluator.evaluateEgress(from, to, port));
     }
 
-    private static Step step(String name, Verdict verdict) {
+    private static Step policyStep(String name, Verdict verdict) {
         return new Step(name, verdict.isAllowed() ? Result.PASSES : Result.DROPS, verdict.toString());
     }
 

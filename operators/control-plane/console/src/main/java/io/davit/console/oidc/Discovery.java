@@ -31,15 +31,15 @@ final class Discovery {
 
     private Discovery() {}
 
-    static ClientRegistration registration(TrustedIssuer issuer, OidcSettings settings) {
+    static ClientRegistration toClientRegistration(TrustedIssuer issuer, OidcSettings settings) {
         try {
-            return registration(issuer.discover(), settings);
+            return toClientRegistration(issuer.discover(), settings);
         } catch (IOException | IllegalArgumentException | IllegalStateException e) {
             throw new ApiException(Reason.SERVICE_UNAVAILABLE, "OpenID Connect discovery failed: " + e.getMessage());
         }
     }
 
-    static ClientRegistration registration(JsonNode document, OidcSettings settings) throws IOException {
+    static ClientRegistration toClientRegistration(JsonNode document, OidcSettings settings) throws IOException {
         for (String endpoint : List.of("authorization_endpoint", "token_endpoint")) {
             if (!document.path(endpoint).asString("").startsWith(HTTPS)) {
                 throw new IOException(settings.issuer() + " has no " + endpoint + " that begins with " + HTTPS);
@@ -69,7 +69,7 @@ final class Discovery {
         if (settings.clientSecret().isEmpty()) {
             return ClientAuthenticationMethod.NONE;
         }
-        List<String> supported = strings(document.path("token_endpoint_auth_methods_supported"));
+        List<String> supported = toStringList(document.path("token_endpoint_auth_methods_supported"));
         return Stream.of(ClientAuthenticationMethod.CLIENT_SECRET_BASIC, ClientAuthenticationMethod.CLIENT_SECRET_POST)
                 .filter(method -> supported.isEmpty() || supported.contains(method.getValue()))
                 .findFirst()
@@ -77,7 +77,7 @@ final class Discovery {
                         settings.issuer() + " supports neither client_secret_basic nor client_secret_post"));
     }
 
-    private static List<String> strings(JsonNode list) {
+    private static List<String> toStringList(JsonNode list) {
         return list.valueStream().map(each -> each.asString("")).toList();
     }
 
@@ -85,7 +85,7 @@ final class Discovery {
         Set<String> scopes = new LinkedHashSet<>(List.of("openid"));
         scopes.addAll(settings.scopes());
         if (settings.scopes().isEmpty()) {
-            List<String> supported = strings(document.path("scopes_supported"));
+            List<String> supported = toStringList(document.path("scopes_supported"));
             DEFAULT_SCOPES.stream().filter(supported::contains).forEach(scopes::add);
         }
         return scopes;

@@ -85,7 +85,7 @@ public final class OidcProvider implements IdentityProvider {
     }
 
     private Redirect redirect(String redirectUri, boolean allowOffline, boolean silent) {
-        ClientRegistration registration = Discovery.registration(issuer(), settings);
+        ClientRegistration registration = Discovery.toClientRegistration(requireIssuer(), settings);
         Set<String> scopes = new LinkedHashSet<>(registration.getScopes());
         if (!allowOffline) {
             scopes.remove(OFFLINE_ACCESS);
@@ -93,7 +93,7 @@ public final class OidcProvider implements IdentityProvider {
         boolean offline = scopes.contains(OFFLINE_ACCESS);
         String state = RANDOM.generateKey();
         String nonce = RANDOM.generateKey();
-        OAuth2AuthorizationRequest.Builder builder = request(registration, redirectUri, state)
+        OAuth2AuthorizationRequest.Builder builder = authorizationRequest(registration, redirectUri, state)
                 .scopes(scopes)
                 .additionalParameters(Map.of(OidcParameterNames.NONCE, hash(nonce)));
         if (offline || silent) {
@@ -113,15 +113,15 @@ public final class OidcProvider implements IdentityProvider {
      * client or a user, at either endpoint and with different error codes.
      */
     @Override
-    public Step complete(String secrets, Query query) {
+    public Step completeLogin(String secrets, Query query) {
         PendingLogin pending = Json.mapper().readValue(secrets, PendingLogin.class);
         // first, so that a link cannot make the console display an error of its choice
-        if (!query.first("state").equals(pending.state())) {
+        if (!query.firstValue("state").equals(pending.state())) {
             throw new ApiException(
                     Reason.UNAUTHORIZED, "the response belongs to another login (its state differs); try again");
         }
         try {
-            return redeem(pending, response(pending, query));
+            return exchangeCode(pending, parseAuthorizationResponse(pending, query));
         } catch (ApiException e) {
             if (pending.offline() && e.reason() == Reason.UNAUTHORIZED) {
                 return redirect(pending.redirectUri(), false, false);
@@ -132,14 +132,14 @@ public final class OidcProvider implements IdentityProvider {
 
     @Override
     public Caller user(Tokens tokens) {
-        return IdTokenDecoder.verify(issuer(Reason.UNAUTHORIZED), tokens.idToken());
+        return IdTokenDecoder.verify(requireIssuer(Reason.UNAUTHORIZED), tokens.idToken());
     }
 
     /** Leaves the signature to {@link #user}, so that a failure to fetch the keys cannot lose a new refresh token. */
     @Override
     public Tokens refresh(Tokens tokens) {
-        TrustedIssuer issuer = issuer(Reason.UNAUTHORIZED);
-        ClientRegistration registration = Discovery.registration(issuer, settings);
+        TrustedIssuer issuer = requireIssuer(Reason.UNAUTHORIZED);
+        ClientRegistration registration = Discovery.toClientRegistration(issuer, settings);
         OAuth2AccessTokenResponse response = new TokenClient(issuer).refresh(registration, tokens.refreshToken());
         if (!(response.getAdditionalParameters().get(OidcParameterNames.ID_TOKEN) instanceof String encoded)) {
             throw new ApiException(Reason.UNAUTHORIZED, "the provider's refresh response has no ID token");
@@ -148,7 +148,7 @@ public final class OidcProvider implements IdentityProvider {
         if (!tokens.subject().equals(refreshed.getSubject())) {
             throw new ApiException(Reason.UNAUTHORIZED, "the refreshed ID token has another subject");
         }
-        return tokens(tokens.subject(), refreshed, response.getRefreshToken());
+        return toTokens(tokens.subject(), refreshed, response.getRefreshToken());
     }
 
     @Override
@@ -160,10 +160,10 @@ public final class OidcProvider implements IdentityProvider {
 
     private void revokeNow(Tokens tokens) {
         try {
-            ClientRegistration registration = Discovery.registration(issuer(), settings);
+            ClientRegistration registration = Discovery.toClientRegistration(requireIssuer(), settings);
             Discovery.endpoint(registration, "revocation_endpoint")
                     .ifPresent(endpoint ->
-                            new TokenClient(issuer()).revoke(endpoint, registration, tokens.refreshToken()));
+                            new TokenClient(requireIssuer()).revoke(endpoint, registration, tokens.refreshToken()));
         } catch (ApiException e) {
             LOG.warn(
                     "failed to revoke a refresh token subject={} reason={}", Json.quote(tokens.subject()), e.message());
@@ -176,7 +176,7 @@ public final class OidcProvider implements IdentityProvider {
             return Optional.empty();
         }
         try {
-            return Discovery.endpoint(Discovery.registration(issuer(), settings), "end_session_endpoint")
+            return Discovery.endpoint(Discovery.toClientRegistration(requireIssuer(), settings), "end_session_endpoint")
                     .map(endpoint -> UriComponentsBuilder.fromUriString(endpoint)
                             .queryParam("id_token_hint", tokens.idToken())
                             .queryParam("client_id", UriUtils.encode(settings.clientId(), UTF_8))
@@ -190,7 +190,7 @@ public final class OidcProvider implements IdentityProvider {
         }
     }
 
-    private static Tokens tokens(String subject, OAuth2Token idToken, @Nullable OAuth2Token refreshToken) {
+    private static Tokens toTokens(String subject, OAuth2Token idToken, @Nullable OAuth2Token refreshToken) {
         return new Tokens(
                 subject,
                 idToken.getTokenValue(),
@@ -198,17 +198,17 @@ public final class OidcProvider implements IdentityProvider {
                 refreshToken == null ? "" : refreshToken.getTokenValue());
     }
 
-    private Tokens redeem(PendingLogin pending, OAuth2AuthorizationResponse response) {
-        TrustedIssuer issuer = issuer();
-        ClientRegistration registration = Discovery.registration(issuer, settings);
-        OAuth2AuthorizationRequest request = request(registration, pending.redirectUri(), pending.state())
+    private Tokens exchangeCode(PendingLogin pending, OAuth2AuthorizationResponse response) {
+        TrustedIssuer issuer = requireIssuer();
+        ClientRegistration registration = Discovery.toClientRegistration(issuer, settings);
+        OAuth2AuthorizationRequest request = authorizationRequest(registration, pending.redirectUri(), pending.state())
                 .attributes(Map.of(
                         OidcParameterNames.NONCE, pending.nonce(),
                         PkceParameterNames.CODE_VERIFIER, pending.codeVerifier()))
                 .build();
         // The UserInfo endpoint is not called: the server identifies users by the ID token alone.
         OidcAuthorizationCodeAuthenticationProvider provider = new OidcAuthorizationCodeAuthenticationProvider(
-                new TokenClient(issuer)::redeem, user -> new DefaultOidcUser(List.of(), user.getIdToken()));
+                new TokenClient(issuer)::exchangeCode, user -> new DefaultOidcUser(List.of(), user.getIdToken()));
         provider.setJwtDecoderFactory(client -> new IdTokenDecoder(issuer, client, clock));
         try {
             OAuth2LoginAuthenticationToken result =
@@ -216,7 +216,7 @@ public final class OidcProvider implements IdentityProvider {
                             registration, new OAuth2AuthorizationExchange(request, response)));
             OidcUser user = (OidcUser)
                     Objects.requireNonNull(Objects.requireNonNull(result).getPrincipal());
-            return tokens(user.getName(), user.getIdToken(), result.getRefreshToken());
+            return toTokens(user.getName(), user.getIdToken(), result.getRefreshToken());
         } catch (OAuth2AuthenticationException e) {
             throw new ApiException(
                     Reason.UNAUTHORIZED,
@@ -224,26 +224,26 @@ public final class OidcProvider implements IdentityProvider {
         }
     }
 
-    private OAuth2AuthorizationResponse response(PendingLogin pending, Query query) {
-        if (!query.first("error").isBlank()) {
-            OAuth2Error error = new OAuth2Error(query.first("error"), query.first("error_description"), null);
+    private OAuth2AuthorizationResponse parseAuthorizationResponse(PendingLogin pending, Query query) {
+        if (!query.firstValue("error").isBlank()) {
+            OAuth2Error error = new OAuth2Error(query.firstValue("error"), query.firstValue("error_description"), null);
             throw new ApiException(
                     Reason.UNAUTHORIZED, settings.issuer() + " denied the login: " + TokenClient.describe(error));
         }
-        if (query.first("code").isBlank()) {
+        if (query.firstValue("code").isBlank()) {
             throw new ApiException(Reason.UNAUTHORIZED, settings.issuer() + " returned no authorization code");
         }
-        return OAuth2AuthorizationResponse.success(query.first("code"))
+        return OAuth2AuthorizationResponse.success(query.firstValue("code"))
                 .state(pending.state())
                 .redirectUri(pending.redirectUri())
                 .build();
     }
 
-    private TrustedIssuer issuer() {
-        return issuer(Reason.SERVICE_UNAVAILABLE);
+    private TrustedIssuer requireIssuer() {
+        return requireIssuer(Reason.SERVICE_UNAVAILABLE);
     }
 
-    private TrustedIssuer issuer(Reason ifRemoved) {
+    private TrustedIssuer requireIssuer(Reason ifRemoved) {
         return issuers.get().stream()
                 .filter(issuer -> issuer.url().equals(settings.issuer()))
                 .findFirst()
@@ -251,7 +251,7 @@ public final class OidcProvider implements IdentityProvider {
                         ifRemoved, settings.issuer() + " is no longer in the server's authentication configuration"));
     }
 
-    private static OAuth2AuthorizationRequest.Builder request(
+    private static OAuth2AuthorizationRequest.Builder authorizationRequest(
             ClientRegistration registration, String redirectUri, String state) {
         return OAuth2AuthorizationRequest.authorizationCode()
                 .authorizationUri(

@@ -51,7 +51,7 @@ final class TokenClient {
         this.issuer = issuer;
     }
 
-    OAuth2AccessTokenResponse redeem(OAuth2AuthorizationCodeGrantRequest request) {
+    OAuth2AccessTokenResponse exchangeCode(OAuth2AuthorizationCodeGrantRequest request) {
         return requestTokens(new RestClientAuthorizationCodeTokenResponseClient(), request);
     }
 

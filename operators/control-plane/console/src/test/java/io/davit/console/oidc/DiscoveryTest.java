@@ -64,7 +64,7 @@ class DiscoveryTest {
     }
 
     private ClientRegistration registration(String secret, String... scopes) throws IOException {
-        return Discovery.registration(
+        return Discovery.toClientRegistration(
                 document, new OidcSettings("https://login.invalid", "console", secret, List.of(scopes), false));
     }
 }

@@ -40,7 +40,7 @@ final class ActiveNamespaces {
     }
 
     /** Creates the object, unless it already exists or the namespace is terminating. */
-    static void create(Cluster cluster, HasMetadata object) {
+    static void createIfAbsent(Cluster cluster, HasMetadata object) {
         try {
             cluster.client().resource(object).create();
         } catch (KubernetesClientException e) {

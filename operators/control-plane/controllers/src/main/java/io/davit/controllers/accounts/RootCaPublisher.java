@@ -43,15 +43,17 @@ public final class RootCaPublisher implements Controller {
         }
         return namespace -> {
             if (rootCa.isPresent() && ActiveNamespaces.contains(namespaces, namespace)) {
-                publish(cluster, namespace.name(), rootCa.get(), maps.get(new Key(namespace.name(), CONFIG_MAP_NAME)));
+                publishConfigMap(
+                        cluster, namespace.name(), rootCa.get(), maps.get(new Key(namespace.name(), CONFIG_MAP_NAME)));
             }
             return Result.done();
         };
     }
 
-    private static void publish(Cluster cluster, String namespace, String rootCa, Optional<ConfigMap> existing) {
+    private static void publishConfigMap(
+            Cluster cluster, String namespace, String rootCa, Optional<ConfigMap> existing) {
         if (existing.isEmpty()) {
-            ActiveNamespaces.create(
+            ActiveNamespaces.createIfAbsent(
                     cluster,
                     new ConfigMapBuilder()
                             .withNewMetadata()

@@ -29,7 +29,7 @@ public final class ServiceAccountController implements Controller {
             if (ActiveNamespaces.contains(namespaces, namespace)
                     && accounts.get(new Key(namespace.name(), DEFAULT_SERVICE_ACCOUNT))
                             .isEmpty()) {
-                ActiveNamespaces.create(
+                ActiveNamespaces.createIfAbsent(
                         cluster,
                         new ServiceAccountBuilder()
                                 .withNewMetadata()

@@ -85,13 +85,13 @@ public final class ServiceAccountTokenController implements Controller {
                 .editMetadata()
                 .addToAnnotations(ACCOUNT_UID_ANNOTATION, account.getMetadata().getUid())
                 .endMetadata()
-                .addToData("ca.crt", encode(rootCa))
-                .addToData("namespace", encode(secret.getMetadata().getNamespace()))
+                .addToData("ca.crt", base64(rootCa))
+                .addToData("namespace", base64(secret.getMetadata().getNamespace()))
                 .addToData(
                         TOKEN_KEY,
                         data.containsKey(TOKEN_KEY)
                                 ? data.get(TOKEN_KEY)
-                                : encode(requestToken(client, secret, account)))
+                                : base64(requestToken(client, secret, account)))
                 .build();
         if (!filled.equals(secret)) {
             client.resource(filled).update();
@@ -116,7 +116,7 @@ public final class ServiceAccountTokenController implements Controller {
                 .getToken();
     }
 
-    private static String encode(String text) {
+    private static String base64(String text) {
         return Base64.getEncoder().encodeToString(text.getBytes(StandardCharsets.UTF_8));
     }
 }

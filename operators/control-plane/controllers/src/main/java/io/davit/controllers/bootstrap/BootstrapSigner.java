@@ -77,19 +77,19 @@ public final class BootstrapSigner implements Controller {
 
     /** Returns a JWS with detached content (RFC 7515, appendix F). kubeadm compares it as a string, so the header must be exactly this. */
     private static String signature(String content, BootstrapToken token) {
-        String header = encode(
+        String header = base64Url(
                 "{\"alg\":\"HS256\",\"kid\":\"%s\"}".formatted(token.id()).getBytes(UTF_8));
         try {
             Mac mac = Mac.getInstance(ALGORITHM);
             mac.init(new SecretKeySpec(token.secret().getBytes(UTF_8), ALGORITHM));
             return header + ".."
-                    + encode(mac.doFinal((header + "." + encode(content.getBytes(UTF_8))).getBytes(UTF_8)));
+                    + base64Url(mac.doFinal((header + "." + base64Url(content.getBytes(UTF_8))).getBytes(UTF_8)));
         } catch (GeneralSecurityException e) {
             throw new IllegalStateException("every JDK has " + ALGORITHM, e);
         }
     }
 
-    private static String encode(byte[] bytes) {
+    private static String base64Url(byte[] bytes) {
         return Base64.getUrlEncoder().withoutPadding().encodeToString(bytes);
     }
 }

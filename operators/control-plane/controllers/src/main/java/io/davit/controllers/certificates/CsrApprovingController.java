@@ -33,7 +33,7 @@ public final class CsrApprovingController implements Controller {
             requests.get(key)
                     .filter(CsrApprovingController::isPending)
                     .filter(CsrApprovingController::isKubeletClientCsr)
-                    .ifPresent(request -> decide(cluster.client(), request));
+                    .ifPresent(request -> approveIfAuthorized(cluster.client(), request));
             return Result.done();
         };
     }
@@ -57,7 +57,7 @@ public final class CsrApprovingController implements Controller {
         }
     }
 
-    private static void decide(KubernetesClient client, CertificateSigningRequest request) {
+    private static void approveIfAuthorized(KubernetesClient client, CertificateSigningRequest request) {
         SigningRequest content = Csrs.parseRequest(request);
         boolean isSelfRequest = content.commonName().equals(request.getSpec().getUsername());
         if (isSelfRequest && isAuthorized(client, request, "selfnodeclient")) {

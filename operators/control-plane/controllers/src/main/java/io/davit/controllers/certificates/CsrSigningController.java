@@ -70,7 +70,7 @@ public final class CsrSigningController implements Controller {
             requests.get(key)
                     .filter(CsrSigningController::needsSigning)
                     .ifPresent(request -> cluster.client()
-                            .resource(process(request, ca, cluster.now()))
+                            .resource(signOrMarkFailed(request, ca, cluster.now()))
                             .updateStatus());
             return Result.done();
         };
@@ -84,7 +84,8 @@ public final class CsrSigningController implements Controller {
                 && Csrs.condition(request, Csrs.FAILED).isEmpty();
     }
 
-    private static CertificateSigningRequest process(CertificateSigningRequest request, Signer signer, Instant now) {
+    private static CertificateSigningRequest signOrMarkFailed(
+            CertificateSigningRequest request, Signer signer, Instant now) {
         CertificateSigningRequestSpec spec = request.getSpec();
         try {
             SigningRequest content = Csrs.parseRequest(request);

@@ -65,7 +65,7 @@ final class SignerRules {
         }
         for (NameKind kind : List.of(NameKind.DNS, NameKind.EMAIL, NameKind.ADDRESS, NameKind.URI)) {
             if (request.names().contains(kind)) {
-                return notAllowed(kind);
+                return notAllowedMessage(kind);
             }
         }
         String unnamed = validateCommonName(request);
@@ -81,7 +81,7 @@ final class SignerRules {
         }
         for (NameKind kind : List.of(NameKind.EMAIL, NameKind.URI)) {
             if (request.names().contains(kind)) {
-                return notAllowed(kind);
+                return notAllowedMessage(kind);
             }
         }
         String problem = validateUsages(usages, SERVER_AUTH);
@@ -98,7 +98,7 @@ final class SignerRules {
                 : "subject common name does not begin with system:node:";
     }
 
-    private static String notAllowed(NameKind kind) {
+    private static String notAllowedMessage(NameKind kind) {
         String label = switch (kind) {
             case DNS -> "DNS";
             case EMAIL -> "Email";

@@ -39,10 +39,10 @@ public final class ResourceClaimController implements Controller {
 
     @Override
     public Reconciler start(Cluster cluster) {
-        Cache<Pod> pods = cluster.watchAll(Pod.class, ResourceClaimController::affectedBy);
+        Cache<Pod> pods = cluster.watchAll(Pod.class, ResourceClaimController::affectedKeys);
         Cache<ResourceClaim> claims =
                 cluster.indexed(ResourceClaim.class, OWNER_INDEX, ResourceClaimController::owners);
-        cluster.watchAll(ResourceClaim.class, ResourceClaimController::affectedBy);
+        cluster.watchAll(ResourceClaim.class, ResourceClaimController::affectedKeys);
         Cache<ResourceClaimTemplate> templates = cluster.watchAll(
                 ResourceClaimTemplate.class,
                 template -> pods.all().stream()
@@ -71,7 +71,7 @@ public final class ResourceClaimController implements Controller {
                         .anyMatch(use -> template.getMetadata().getName().equals(use.getResourceClaimTemplateName()));
     }
 
-    private static Collection<Key> affectedBy(Pod pod) {
+    private static Collection<Key> affectedKeys(Pod pod) {
         if (pod.getSpec().getResourceClaims().isEmpty()) {
             return List.of();
         }
@@ -80,7 +80,7 @@ public final class ResourceClaimController implements Controller {
         return keys;
     }
 
-    private static Collection<Key> affectedBy(ResourceClaim claim) {
+    private static Collection<Key> affectedKeys(ResourceClaim claim) {
         Stream<String> users = claim.getStatus() == null
                 ? Stream.of()
                 : claim.getStatus().getReservedFor().stream().map(ResourceClaimConsumerReference::getName);

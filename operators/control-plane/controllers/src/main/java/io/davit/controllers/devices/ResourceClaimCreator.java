@@ -116,7 +116,7 @@ final class ResourceClaimCreator {
         Optional<ResourceClaimTemplate> template =
                 templates.get(new Key(pod.getMetadata().getNamespace(), name));
         if (template.isEmpty()) {
-            fail(
+            recordCreationFailure(
                     pod,
                     entry,
                     "resource claim template \"%s\": resourceclaimtemplate.resource.k8s.io \"%s\" not found"
@@ -127,13 +127,13 @@ final class ResourceClaimCreator {
             return Optional.of(controllerClient.create(buildClaim(pod, entry, template.get())));
         } catch (KubernetesClientException e) {
             if (!ControllerClient.isNamespaceTerminating(e) && !ControllerClient.isAlreadyExists(e)) {
-                fail(pod, entry, "create ResourceClaim : " + e.getMessage());
+                recordCreationFailure(pod, entry, "create ResourceClaim : " + e.getMessage());
             }
             throw e;
         }
     }
 
-    private void fail(Pod pod, PodResourceClaim entry, String problem) {
+    private void recordCreationFailure(Pod pod, PodResourceClaim entry, String problem) {
         cluster.events()
                 .from(EVENT_SOURCE)
                 .warning(

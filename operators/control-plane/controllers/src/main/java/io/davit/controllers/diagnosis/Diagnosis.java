@@ -32,21 +32,25 @@ public final class Diagnosis {
      *
      * @param server the API server, from which logs are read
      */
-    public static Optional<String> ofPod(
+    public static Optional<String> diagnosePod(
             ObjectSource cluster, ObjectSource.Server server, String namespace, String name) {
         return cluster.find(Pod.class, namespace, name)
-                .map(pod -> format(pod, new PodCauses(cluster, server, pod).all(), PodCauses.conditions(pod), cluster));
+                .map(pod -> format(
+                        pod,
+                        new PodDiagnosis(cluster, server, pod).findCauses(),
+                        PodDiagnosis.conditions(pod),
+                        cluster));
     }
 
-    public static Optional<String> ofNode(ObjectSource cluster, String name) {
+    public static Optional<String> diagnoseNode(ObjectSource cluster, String name) {
         return cluster.find(Node.class, null, name)
-                .map(node -> format(node, NodeCauses.of(node), NodeCauses.conditions(node), cluster));
+                .map(node -> format(node, NodeDiagnosis.findCauses(node), NodeDiagnosis.conditions(node), cluster));
     }
 
-    public static Optional<String> ofClaim(ObjectSource cluster, String namespace, String name) {
+    public static Optional<String> diagnosePvc(ObjectSource cluster, String namespace, String name) {
         return cluster.find(PersistentVolumeClaim.class, namespace, name)
-                .map(claim ->
-                        format(claim, PvcCauses.of(claim, cluster).stream().toList(), List.of(), cluster));
+                .map(claim -> format(
+                        claim, PvcDiagnosis.findCause(claim, cluster).stream().toList(), List.of(), cluster));
     }
 
     /** An abnormal condition, or an Event. */

@@ -21,7 +21,7 @@ record CustomScales(ClusterClient api) {
     Optional<Integer> replicas(String namespace, OwnerReference owner) throws ExpectedScale.UnknownScaleException {
         String version = (owner.getApiVersion().contains("/") ? "/apis/" : "/api/") + owner.getApiVersion();
         Map<String, String> kinds = new TreeMap<>();
-        resources(version, owner)
+        discoverResources(version, owner)
                 .path("resources")
                 .forEach(each ->
                         kinds.put(each.path("name").asText(), each.path("kind").asText()));
@@ -44,7 +44,8 @@ record CustomScales(ClusterClient api) {
         }
     }
 
-    private JsonNode resources(String version, OwnerReference owner) throws ExpectedScale.UnknownScaleException {
+    private JsonNode discoverResources(String version, OwnerReference owner)
+            throws ExpectedScale.UnknownScaleException {
         try {
             return read(version);
         } catch (KubernetesClientException e) {

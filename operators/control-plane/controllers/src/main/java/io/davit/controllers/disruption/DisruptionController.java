@@ -124,7 +124,7 @@ public final class DisruptionController implements Controller {
                             && Instant.parse(since).plus(DELETION_TIMEOUT).isAfter(now)) {
                         disrupted.put(pod.getMetadata().getName(), since);
                     } else if (since != null) {
-                        recordNotDeleted(cluster, pod);
+                        recordNotDeletedEvent(cluster, pod);
                     }
                 });
         int healthy = (int) pods.stream()
@@ -142,7 +142,7 @@ public final class DisruptionController implements Controller {
                             .anyMatch(pod -> ControllerRefs.controllerOf(pod).isEmpty())) {
                 recordEvent(cluster, budget, Events.Type.WARNING, "UnmanagedPods", unmanagedPodsMessage(budget));
             }
-            int desired = counts ? expectedScale.of(pods) : pods.size();
+            int desired = counts ? expectedScale.totalReplicas(pods) : pods.size();
             BudgetCounts numbers = BudgetCounts.of(budget.getSpec(), pods.size(), desired);
             int allowed = numbers.disruptionsAllowed(healthy);
             status.withExpectedPods(numbers.expectedPods())
@@ -178,7 +178,7 @@ public final class DisruptionController implements Controller {
     }
 
     /** Records the {@code NotDeleted} Event. The namespace appears twice, as in kube-controller-manager's message. */
-    private static void recordNotDeleted(Cluster cluster, Pod pod) {
+    private static void recordNotDeletedEvent(Cluster cluster, Pod pod) {
         String namespace = pod.getMetadata().getNamespace();
         String message = "Pod was expected by PDB %s/%s to be deleted but it wasn't".formatted(namespace, namespace);
         cluster.events().from(EVENT_SOURCE).warning(pod, "NotDeleted", message);
@@ -187,11 +187,11 @@ public final class DisruptionController implements Controller {
     private static Condition condition(
             PodDisruptionBudget budget,
             PodDisruptionBudgetStatus before,
-            boolean holds,
+            boolean isTrue,
             String reason,
             String message,
             Instant now) {
-        String status = holds ? "True" : "False";
+        String status = isTrue ? "True" : "False";
         String since = before.getConditions().stream()
                 .filter(each -> each.getType().equals(DISRUPTION_ALLOWED)
                         && each.getStatus().equals(status))

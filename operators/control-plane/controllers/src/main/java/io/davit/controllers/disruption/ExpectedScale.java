@@ -45,7 +45,7 @@ final class ExpectedScale {
     private record ControllerScale(String uid, int replicas) {}
 
     /** Returns the total scale. Pods without a controller are ignored. */
-    int of(List<Pod> pods) throws UnknownScaleException {
+    int totalReplicas(List<Pod> pods) throws UnknownScaleException {
         Map<String, Integer> sizes = new HashMap<>();
         for (Pod pod : pods) {
             Optional<OwnerReference> owner = ControllerRefs.controllerOf(pod);

@@ -39,18 +39,19 @@ record DesiredSlices(List<EndpointSlice> slices, List<TopologyHints.HintEvent> e
                 podEndpoint
                         .address(family.equals("IPv6"))
                         .ifPresent(address -> groups.computeIfAbsent(podEndpoint.ports(), any -> new ArrayList<>())
-                                .add(endpoint(service, podEndpoint, address, nodes)));
+                                .add(toEndpoint(service, podEndpoint, address, nodes)));
             }
             List<Endpoint> all = groups.values().stream().flatMap(List::stream).toList();
-            TopologyHints.add(service, family, all, () -> ZoneCpuRatios.of(nodes.all()), hasHints(existing, family))
+            TopologyHints.addHints(
+                            service, family, all, () -> ZoneCpuRatios.of(nodes.all()), hasHints(existing, family))
                     .ifPresent(events::add);
             if (groups.isEmpty()) {
-                slices.add(slice(service, family, List.of(), List.of()));
+                slices.add(buildSlice(service, family, List.of(), List.of()));
             }
             groups.forEach((ports, endpoints) -> {
                 for (int i = 0; i < endpoints.size(); i += MAX_ENDPOINTS_PER_SLICE) {
                     List<Endpoint> part = endpoints.subList(i, Math.min(endpoints.size(), i + MAX_ENDPOINTS_PER_SLICE));
-                    slices.add(slice(service, family, ports, part));
+                    slices.add(buildSlice(service, family, ports, part));
                 }
             });
         }
@@ -69,7 +70,7 @@ record DesiredSlices(List<EndpointSlice> slices, List<TopologyHints.HintEvent> e
         return families == null || families.isEmpty() ? List.of("IPv4") : families;
     }
 
-    private static Endpoint endpoint(Service service, PodEndpoint podEndpoint, String address, Cache<Node> nodes) {
+    private static Endpoint toEndpoint(Service service, PodEndpoint podEndpoint, String address, Cache<Node> nodes) {
         String node = podEndpoint.pod().getSpec().getNodeName();
         return new EndpointBuilder()
                 .withAddresses(address)
@@ -79,13 +80,13 @@ record DesiredSlices(List<EndpointSlice> slices, List<TopologyHints.HintEvent> e
                 .withTerminating(podEndpoint.terminating())
                 .endConditions()
                 .withHostname(podEndpoint.hostname(service))
-                .withTargetRef(podEndpoint.reference())
+                .withTargetRef(podEndpoint.targetRef())
                 .withNodeName(node)
-                .withZone(zone(nodes, node))
+                .withZone(zoneOf(nodes, node))
                 .build();
     }
 
-    private static @Nullable String zone(Cache<Node> nodes, @Nullable String node) {
+    private static @Nullable String zoneOf(Cache<Node> nodes, @Nullable String node) {
         return node == null
                 ? null
                 : nodes.get(new Key(null, node))
@@ -94,7 +95,7 @@ record DesiredSlices(List<EndpointSlice> slices, List<TopologyHints.HintEvent> e
                         .orElse(null);
     }
 
-    private static EndpointSlice slice(
+    private static EndpointSlice buildSlice(
             Service service, String family, List<PodEndpoint.Port> ports, List<Endpoint> endpoints) {
         Map<String, String> labels =
                 new TreeMap<>(Objects.requireNonNullElse(service.getMetadata().getLabels(), Map.of()));
@@ -113,12 +114,12 @@ record DesiredSlices(List<EndpointSlice> slices, List<TopologyHints.HintEvent> e
                 .withOwnerReferences(ControllerRefs.newControllerRef(service))
                 .endMetadata()
                 .withAddressType(family)
-                .withPorts(ports.stream().map(DesiredSlices::port).toList())
+                .withPorts(ports.stream().map(DesiredSlices::toEndpointPort).toList())
                 .withEndpoints(endpoints)
                 .build();
     }
 
-    private static EndpointPort port(PodEndpoint.Port port) {
+    private static EndpointPort toEndpointPort(PodEndpoint.Port port) {
         return new EndpointPortBuilder()
                 .withName(port.name())
                 .withProtocol(port.protocol())

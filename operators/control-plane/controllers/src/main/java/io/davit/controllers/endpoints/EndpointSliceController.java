@@ -54,13 +54,13 @@ public final class EndpointSliceController implements Controller {
         });
         ControllerClient controllerClient = new ControllerClient(cluster.api());
         return ControllerClient.requeueOnConflict(key -> {
-            Service service = pods.service(key).orElse(null);
+            Service service = pods.findService(key).orElse(null);
             if (service == null
                     || service.getMetadata().getDeletionTimestamp() != null
                     || !ServicePods.isManaged(service)) {
                 return Result.done();
             }
-            List<PodEndpoint> backends = new ArrayList<>(pods.of(service));
+            List<PodEndpoint> backends = new ArrayList<>(pods.endpointsOf(service));
             Optional<PodEndpoint> lost = backends.stream()
                     .filter(podEndpoint -> isOnMissingNode(podEndpoint, nodes))
                     .findFirst();

@@ -53,11 +53,11 @@ public final class EndpointsController implements Controller {
         ControllerClient controllerClient = new ControllerClient(cluster.api());
         return ControllerClient.requeueOnConflict(key -> {
             Optional<Endpoints> existing = all.get(key);
-            Optional<Service> service = pods.service(key);
+            Optional<Service> service = pods.findService(key);
             if (service.isEmpty()) {
                 existing.filter(EndpointsController::isManaged).ifPresent(controllerClient::delete);
             } else if (ServicePods.isManaged(service.get())) {
-                Endpoints desired = desiredEndpoints(service.get(), pods.of(service.get()), cluster.now());
+                Endpoints desired = desiredEndpoints(service.get(), pods.endpointsOf(service.get()), cluster.now());
                 try {
                     createOrUpdate(controllerClient, existing, desired);
                 } catch (KubernetesClientException e) {
@@ -133,12 +133,12 @@ public final class EndpointsController implements Controller {
                 .withLabels(labels(service))
                 .withAnnotations(annotations)
                 .endMetadata()
-                .withSubsets(subsets(service, fitting, six))
+                .withSubsets(buildSubsets(service, fitting, six))
                 .build();
     }
 
     /** One subset for all ports that have the same pods. */
-    private static List<EndpointSubset> subsets(Service service, List<PodEndpoint> backends, boolean six) {
+    private static List<EndpointSubset> buildSubsets(Service service, List<PodEndpoint> backends, boolean ipv6) {
         Map<List<Integer>, List<EndpointPort>> portsByBackends = new LinkedHashMap<>();
         Map<PodEndpoint.Port, List<Integer>> backendsByPort = new LinkedHashMap<>();
         for (int i = 0; i < backends.size(); i++) {
@@ -148,7 +148,7 @@ public final class EndpointsController implements Controller {
         }
         backendsByPort.forEach((port, members) -> portsByBackends
                 .computeIfAbsent(members, any -> new ArrayList<>())
-                .add(port(port)));
+                .add(toEndpointPort(port)));
         if (backendsByPort.isEmpty() && !backends.isEmpty()) {
             portsByBackends.put(IntStream.range(0, backends.size()).boxed().toList(), List.of());
         }
@@ -159,7 +159,8 @@ public final class EndpointsController implements Controller {
                     .collect(Collectors.partitioningBy(
                             PodEndpoint::ready,
                             Collectors.mapping(
-                                    podEndpoint -> address(service, podEndpoint, six), Collectors.toList())));
+                                    podEndpoint -> toEndpointAddress(service, podEndpoint, ipv6),
+                                    Collectors.toList())));
             subsets.add(new EndpointSubset(byReadiness.get(true), byReadiness.get(false), ports));
         });
         return subsets;
@@ -175,16 +176,16 @@ public final class EndpointsController implements Controller {
         return labels;
     }
 
-    private static EndpointAddress address(Service service, PodEndpoint podEndpoint, boolean six) {
+    private static EndpointAddress toEndpointAddress(Service service, PodEndpoint podEndpoint, boolean ipv6) {
         return new EndpointAddressBuilder()
-                .withIp(podEndpoint.address(six).orElseThrow())
+                .withIp(podEndpoint.address(ipv6).orElseThrow())
                 .withHostname(podEndpoint.hostname(service))
                 .withNodeName(podEndpoint.pod().getSpec().getNodeName())
-                .withTargetRef(podEndpoint.reference())
+                .withTargetRef(podEndpoint.targetRef())
                 .build();
     }
 
-    private static EndpointPort port(PodEndpoint.Port port) {
+    private static EndpointPort toEndpointPort(PodEndpoint.Port port) {
         return new EndpointPortBuilder()
                 .withName(port.name().isEmpty() ? null : port.name())
                 .withProtocol(port.protocol())

@@ -58,20 +58,21 @@ record MirroredSlices(List<EndpointSlice> slices, Map<String, String> warnings) 
                             .build())
                     .toList();
             List<Endpoint> all = Stream.concat(
-                            subset.getAddresses().stream().map(address -> endpoint(address, true)),
-                            subset.getNotReadyAddresses().stream().map(address -> endpoint(address, false)))
+                            subset.getAddresses().stream().map(address -> toEndpoint(address, true)),
+                            subset.getNotReadyAddresses().stream().map(address -> toEndpoint(address, false)))
                     .toList();
             List<Endpoint> valid =
-                    all.stream().filter(each -> !family(each).isEmpty()).toList();
+                    all.stream().filter(each -> !addressTypeOf(each).isEmpty()).toList();
             valid.stream()
                     .limit(MAX_ENDPOINTS)
-                    .forEach(each -> groups.computeIfAbsent(new SliceKey(family(each), ports), any -> new ArrayList<>())
+                    .forEach(each -> groups.computeIfAbsent(
+                                    new SliceKey(addressTypeOf(each), ports), any -> new ArrayList<>())
                             .add(each));
             invalid += all.size() - valid.size();
             skipped += all.size() - Math.min(MAX_ENDPOINTS, valid.size());
         }
         List<EndpointSlice> slices = new ArrayList<>();
-        groups.forEach((group, addresses) -> slices.add(slice(endpoints, group, addresses)));
+        groups.forEach((group, addresses) -> slices.add(buildSlice(endpoints, group, addresses)));
         return new MirroredSlices(slices, warnings(invalid, skipped));
     }
 
@@ -91,7 +92,7 @@ record MirroredSlices(List<EndpointSlice> slices, Map<String, String> warnings) 
         return warnings;
     }
 
-    private static Endpoint endpoint(EndpointAddress address, boolean ready) {
+    private static Endpoint toEndpoint(EndpointAddress address, boolean ready) {
         return new EndpointBuilder()
                 .withAddresses(address.getIp())
                 .withNewConditions()
@@ -104,12 +105,12 @@ record MirroredSlices(List<EndpointSlice> slices, Map<String, String> warnings) 
     }
 
     /** Returns the address family; empty if the address is invalid. */
-    private static String family(Endpoint endpoint) {
+    private static String addressTypeOf(Endpoint endpoint) {
         String address = endpoint.getAddresses().getFirst();
         return IS_IPV4.test(address) ? "IPv4" : IS_IPV6.test(address) ? "IPv6" : "";
     }
 
-    private static EndpointSlice slice(Endpoints endpoints, SliceKey group, List<Endpoint> addresses) {
+    private static EndpointSlice buildSlice(Endpoints endpoints, SliceKey group, List<Endpoint> addresses) {
         ObjectMeta meta = endpoints.getMetadata();
         Map<String, String> annotations = new TreeMap<>(Objects.requireNonNullElse(meta.getAnnotations(), Map.of()));
         SKIPPED_ANNOTATIONS.forEach(annotations::remove);

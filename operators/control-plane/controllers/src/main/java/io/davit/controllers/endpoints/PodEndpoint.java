@@ -35,7 +35,7 @@ record PodEndpoint(Pod pod, List<Port> ports, boolean serving, boolean terminati
         return new PodEndpoint(
                 pod,
                 service.getSpec().getPorts().stream()
-                        .flatMap(port -> port(port, pod).stream())
+                        .flatMap(port -> resolvePort(port, pod).stream())
                         .toList(),
                 PodStates.isReady(pod),
                 pod.getMetadata().getDeletionTimestamp() != null,
@@ -48,11 +48,11 @@ record PodEndpoint(Pod pod, List<Port> ports, boolean serving, boolean terminati
     }
 
     /** Returns the pod's IP address of one family; empty if it has none. */
-    Optional<String> address(boolean six) {
+    Optional<String> address(boolean ipv6) {
         Stream<String> all = Stream.concat(
                 Stream.ofNullable(pod.getStatus().getPodIP()),
                 pod.getStatus().getPodIPs().stream().map(PodIP::getIp));
-        return all.filter(address -> !address.isEmpty() && address.contains(":") == six)
+        return all.filter(address -> !address.isEmpty() && address.contains(":") == ipv6)
                 .findFirst();
     }
 
@@ -66,7 +66,7 @@ record PodEndpoint(Pod pod, List<Port> ports, boolean serving, boolean terminati
         return hasHostname ? hostname : null;
     }
 
-    ObjectReference reference() {
+    ObjectReference targetRef() {
         return new ObjectReferenceBuilder()
                 .withKind("Pod")
                 .withNamespace(pod.getMetadata().getNamespace())
@@ -75,7 +75,7 @@ record PodEndpoint(Pod pod, List<Port> ports, boolean serving, boolean terminati
                 .build();
     }
 
-    private static Optional<Port> port(ServicePort port, Pod pod) {
+    private static Optional<Port> resolvePort(ServicePort port, Pod pod) {
         String protocol = Objects.requireNonNullElse(port.getProtocol(), "TCP");
         Optional<Integer> number = port.getTargetPort() == null
                 ? Optional.of(port.getPort())

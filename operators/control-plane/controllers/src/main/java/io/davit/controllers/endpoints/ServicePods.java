@@ -41,7 +41,7 @@ final class ServicePods {
                 service.getMetadata().getNamespace(), service.getSpec().getSelector());
     }
 
-    Optional<Service> service(Key key) {
+    Optional<Service> findService(Key key) {
         return services.get(key);
     }
 
@@ -57,7 +57,7 @@ final class ServicePods {
     }
 
     /** Returns the selected pods that have an IP address and have not terminated. */
-    List<PodEndpoint> of(Service service) {
+    List<PodEndpoint> endpointsOf(Service service) {
         return pods.find(LABEL_INDEX, key(service)).stream()
                 .filter(pod -> selects(service, pod) && !PodStates.isTerminal(pod))
                 .filter(pod -> pod.getStatus() != null

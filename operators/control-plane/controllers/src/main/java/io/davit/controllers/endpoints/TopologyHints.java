@@ -48,7 +48,7 @@ final class TopologyHints {
      *
      * @param hadHints whether the Service had topology aware hints before
      */
-    static Optional<HintEvent> add(
+    static Optional<HintEvent> addHints(
             Service service, String family, List<Endpoint> endpoints, Supplier<ZoneCpuRatios> zones, boolean hadHints) {
         List<Endpoint> ready = endpoints.stream()
                 .filter(each -> Boolean.TRUE.equals(each.getConditions().getReady()))

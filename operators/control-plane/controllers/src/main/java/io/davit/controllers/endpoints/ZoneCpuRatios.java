@@ -55,7 +55,7 @@ record ZoneCpuRatios(Map<String, Double> shares) {
                     ? Optional.empty()
                     : Optional.of(new NodeCapacity(
                             labels.getOrDefault(ZONE_LABEL, ""),
-                            PodRequests.amounts(node.getStatus().getAllocatable())
+                            PodRequests.toAmounts(node.getStatus().getAllocatable())
                                     .getOrDefault(PodRequests.CPU, 0L)));
         }
     }

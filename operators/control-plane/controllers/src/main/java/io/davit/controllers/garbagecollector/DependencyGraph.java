@@ -64,7 +64,7 @@ final class DependencyGraph {
         if (differs && graphNode.isDeleting()) {
             affected.addAll(dependentsOf(graphNode.uid()));
         }
-        return retainKnown(affected);
+        return retainKnownUids(affected);
     }
 
     /** Records the deletion of an object. */
@@ -78,10 +78,10 @@ final class DependencyGraph {
         if (before != null) {
             unlink(before, affected);
         }
-        return retainKnown(affected);
+        return retainKnownUids(affected);
     }
 
-    private Collection<String> retainKnown(Set<String> uids) {
+    private Collection<String> retainKnownUids(Set<String> uids) {
         uids.removeIf(uid -> !nodesByUid.containsKey(uid));
         return uids;
     }

@@ -54,7 +54,7 @@ public final class GarbageCollector implements Controller {
         });
         GarbageCollectorWorker collector = new GarbageCollectorWorker(cluster, graph, resources);
         Semaphore permits = new Semaphore(CONCURRENCY);
-        return resources.wrap(key -> {
+        return resources.gateOnCacheSync(key -> {
             permits.acquire();
             try {
                 return graph.get(key.name()).map(collector::process).orElseGet(Result::done);

@@ -40,16 +40,16 @@ final class GarbageCollectorWorker {
 
     private final Cluster cluster;
     private final DependencyGraph graph;
-    private final MetadataInformers.ClusterInformers started;
+    private final MetadataInformers.ClusterInformers informers;
     private final MetadataClient metadataClient;
     private final OwnerResolver ownerResolver;
 
-    GarbageCollectorWorker(Cluster cluster, DependencyGraph graph, MetadataInformers.ClusterInformers started) {
+    GarbageCollectorWorker(Cluster cluster, DependencyGraph graph, MetadataInformers.ClusterInformers informers) {
         this.cluster = cluster;
         this.graph = graph;
-        this.started = started;
+        this.informers = informers;
         this.metadataClient = new MetadataClient(cluster.api());
-        this.ownerResolver = new OwnerResolver(graph, started, metadataClient);
+        this.ownerResolver = new OwnerResolver(graph, informers, metadataClient);
     }
 
     /** Returns the queue key of an object. */
@@ -89,7 +89,8 @@ final class GarbageCollectorWorker {
      * for this object.
      */
     private Duration namespaceDeletionDelay(GraphNode graphNode) {
-        return started.terminatingSince(graphNode.namespace())
+        return informers
+                .terminatingSince(graphNode.namespace())
                 .map(end -> Duration.between(cluster.now(), end.plus(NAMESPACE_DELETION_GRACE)))
                 .filter(rest -> rest.compareTo(NAMESPACE_DELETION_GRACE) <= 0) // or the server's clock differs
                 .orElse(Duration.ZERO);
@@ -153,7 +154,7 @@ final class GarbageCollectorWorker {
             keepOwners(graphNode, owner -> !graph.hasOrphaned(owner.getUid()));
             return;
         }
-        Map<OwnerReference, OwnerState> ownerStates = ownerResolver.of(graphNode);
+        Map<OwnerReference, OwnerState> ownerStates = ownerResolver.resolveOwners(graphNode);
         ownerStates.forEach((owner, ownerState) -> {
             if (ownerState == OwnerState.IN_OTHER_NAMESPACE || ownerState == OwnerState.UNRESOLVABLE) {
                 warnOfInvalidOwnerNamespace(graphNode, owner);

@@ -22,7 +22,7 @@ final class OwnerResolver {
     private static final int CACHE_SIZE = 1_000;
 
     private final DependencyGraph graph;
-    private final MetadataInformers.ClusterInformers started;
+    private final MetadataInformers.ClusterInformers informers;
     private final MetadataClient metadataClient;
 
     /** Caches the owners that were not found, because many dependents may reference the same one. */
@@ -35,9 +35,9 @@ final class OwnerResolver {
         }
     });
 
-    OwnerResolver(DependencyGraph graph, MetadataInformers.ClusterInformers started, MetadataClient metadataClient) {
+    OwnerResolver(DependencyGraph graph, MetadataInformers.ClusterInformers informers, MetadataClient metadataClient) {
         this.graph = graph;
-        this.started = started;
+        this.informers = informers;
         this.metadataClient = metadataClient;
     }
 
@@ -58,7 +58,7 @@ final class OwnerResolver {
         }
     }
 
-    Map<OwnerReference, OwnerState> of(GraphNode dependent) {
+    Map<OwnerReference, OwnerState> resolveOwners(GraphNode dependent) {
         Map<OwnerReference, OwnerState> states = new LinkedHashMap<>();
         for (OwnerReference owner : dependent.owners()) {
             states.put(owner, stateOf(dependent, owner));
@@ -70,13 +70,15 @@ final class OwnerResolver {
         if (graph.isAbsent(owner, dependent.namespace())) {
             return OwnerState.ABSENT;
         }
-        ServerResource resource =
-                started.find(owner.getApiVersion(), owner.getKind()).orElseThrow(() -> new UnknownKindException(owner));
+        ServerResource resource = informers
+                .findResource(owner.getApiVersion(), owner.getKind())
+                .orElseThrow(() -> new UnknownKindException(owner));
         if (resource.namespaced() && dependent.namespace() == null) {
             return OwnerState.UNRESOLVABLE;
         }
         String namespace = resource.namespaced() ? dependent.namespace() : null;
-        Optional<ObjectMeta> cached = started.getCached(resource, namespace, owner.getName())
+        Optional<ObjectMeta> cached = informers
+                .getCached(resource, namespace, owner.getName())
                 .filter(metadata ->
                         metadata.getUid().equals(owner.getUid()) && metadata.getDeletionTimestamp() == null);
         return cached.isPresent()

@@ -18,7 +18,7 @@ final class DeletionConditions {
 
     private DeletionConditions() {}
 
-    static List<NamespaceCondition> of(
+    static List<NamespaceCondition> compute(
             List<NamespaceCondition> before,
             Map<String, String> undiscovered,
             Map<String, String> undeleted,
@@ -65,7 +65,7 @@ final class DeletionConditions {
 
     private static String discoveryFailureMessage(Map<String, String> failed) {
         return "Discovery failed for some groups, %d failing: unable to retrieve the complete list of server APIs: %s"
-                .formatted(failed.size(), join(failed));
+                .formatted(failed.size(), formatFailures(failed));
     }
 
     private static String deletionFailureMessage(Map<String, String> failed) {
@@ -73,7 +73,7 @@ final class DeletionConditions {
                 .formatted(failed.size(), String.join(", ", failed.values()));
     }
 
-    private static String join(Map<String, String> failed) {
+    private static String formatFailures(Map<String, String> failed) {
         return failed.entrySet().stream()
                 .map(each -> each.getKey() + ": " + each.getValue())
                 .collect(Collectors.joining(", "));
@@ -81,11 +81,11 @@ final class DeletionConditions {
 
     /** @param problem the message if the condition is true */
     private static NamespaceCondition condition(
-            String type, Optional<String> problem, String bad, String good, String goodMessage) {
+            String type, Optional<String> problem, String failureReason, String successReason, String goodMessage) {
         return new NamespaceConditionBuilder()
                 .withType(type)
                 .withStatus(problem.isPresent() ? "True" : "False")
-                .withReason(problem.isPresent() ? bad : good)
+                .withReason(problem.isPresent() ? failureReason : successReason)
                 .withMessage(problem.orElse(goodMessage))
                 .build();
     }

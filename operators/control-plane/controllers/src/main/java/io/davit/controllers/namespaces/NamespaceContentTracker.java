@@ -24,23 +24,24 @@ final class NamespaceContentTracker implements MetadataInformers.Listener {
     static final Duration RESYNC_PERIOD = Duration.ofMinutes(1);
 
     private final Cluster cluster;
-    private final Map<String, NamespaceContent> terminating = new ConcurrentHashMap<>();
+    private final Map<String, NamespaceContent> terminatingNamespaces = new ConcurrentHashMap<>();
 
     NamespaceContentTracker(Cluster cluster) {
         this.cluster = cluster;
     }
 
     /** Returns the contents of a namespace, and starts tracking them. */
-    NamespaceContent of(String namespace, MetadataInformers.ClusterInformers started) {
-        NamespaceContent cached = terminating.get(namespace);
+    NamespaceContent track(String namespace, MetadataInformers.ClusterInformers informers) {
+        NamespaceContent cached = terminatingNamespaces.get(namespace);
         if (cached != null && cluster.now().isBefore(cached.deadline())) {
             return cached;
         }
         NamespaceContent content = new NamespaceContent(cluster.now().plus(RESYNC_PERIOD));
         synchronized (content) {
             // Events wait until the contents are loaded, so that a concurrently deleted object is not added back.
-            terminating.put(namespace, content);
-            started.namespaceContent(namespace)
+            terminatingNamespaces.put(namespace, content);
+            informers
+                    .namespaceContent(namespace)
                     .forEach((resource, objects) -> objects.forEach(object -> content.put(resource, object)));
         }
         return content;
@@ -48,12 +49,12 @@ final class NamespaceContentTracker implements MetadataInformers.Listener {
 
     /** Returns when to process a namespace: a past time if there is work to do or the namespace is not tracked. */
     Instant nextSyncTime(String namespace) {
-        NamespaceContent cached = terminating.get(namespace);
+        NamespaceContent cached = terminatingNamespaces.get(namespace);
         return cached == null ? Instant.MIN : cached.nextSyncTime();
     }
 
     void forget(String namespace) {
-        terminating.remove(namespace);
+        terminatingNamespaces.remove(namespace);
     }
 
     @Override
@@ -68,7 +69,7 @@ final class NamespaceContentTracker implements MetadataInformers.Listener {
 
     private void updateContent(ObjectMeta object, Consumer<NamespaceContent> change) {
         String namespace = object.getNamespace();
-        NamespaceContent content = namespace == null ? null : terminating.get(namespace);
+        NamespaceContent content = namespace == null ? null : terminatingNamespaces.get(namespace);
         if (content != null) {
             change.accept(content);
             cluster.enqueue(new Key(null, namespace));

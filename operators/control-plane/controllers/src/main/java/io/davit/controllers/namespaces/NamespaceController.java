@@ -49,7 +49,7 @@ public final class NamespaceController implements Controller {
         Cache<Namespace> namespaces = cluster.watch(Namespace.class);
         NamespaceContentTracker contents = new NamespaceContentTracker(cluster);
         MetadataInformers.ClusterInformers started = informers.register(cluster, contents);
-        return started.wrap(key -> {
+        return started.gateOnCacheSync(key -> {
             Duration rest = Duration.between(cluster.now(), contents.nextSyncTime(key.name()));
             if (rest.isPositive()) {
                 return Result.requeueAfter(
@@ -65,7 +65,7 @@ public final class NamespaceController implements Controller {
                 contents.forget(key.name());
                 return Result.done();
             }
-            return new NamespaceSync(cluster, started, terminating.get(), contents.of(key.name(), started)).sync();
+            return new NamespaceSync(cluster, started, terminating.get(), contents.track(key.name(), started)).sync();
         });
     }
 
@@ -78,7 +78,7 @@ public final class NamespaceController implements Controller {
     private static final class NamespaceSync {
 
         private final Cluster cluster;
-        private final MetadataInformers.ClusterInformers started;
+        private final MetadataInformers.ClusterInformers informers;
         private final Namespace namespace;
         private final String name;
         private final NamespaceContent content;
@@ -86,11 +86,11 @@ public final class NamespaceController implements Controller {
 
         NamespaceSync(
                 Cluster cluster,
-                MetadataInformers.ClusterInformers started,
+                MetadataInformers.ClusterInformers informers,
                 Namespace namespace,
                 NamespaceContent content) {
             this.cluster = cluster;
-            this.started = started;
+            this.informers = informers;
             this.namespace = namespace;
             this.name = namespace.getMetadata().getName();
             this.content = content;
@@ -99,13 +99,13 @@ public final class NamespaceController implements Controller {
 
         Result sync() {
             Map<ServerResource, List<ObjectMeta>> left = deleter.delete(content.remainingObjects());
-            Map<String, String> undiscovered = started.failedGroups();
+            Map<String, String> undiscovered = informers.failedGroups();
             boolean hasCachedContent = !left.isEmpty();
             if (!hasCachedContent) {
                 Discovery discovery = Discovery.read(cluster.api()::read);
-                undiscovered = discovery.failed();
+                undiscovered = discovery.failedGroupVersions();
                 left = deleter.delete(deleter.listContent(discovery.resources().stream()
-                        .filter(resource -> resource.namespaced() && resource.supports("delete", "list"))
+                        .filter(resource -> resource.namespaced() && resource.supportsVerbs("delete", "list"))
                         .toList()));
             }
             updateStatus(undiscovered, left);
@@ -124,7 +124,7 @@ public final class NamespaceController implements Controller {
             List<NamespaceCondition> before = namespace.getStatus() == null
                     ? List.of()
                     : namespace.getStatus().getConditions();
-            List<NamespaceCondition> now = DeletionConditions.of(
+            List<NamespaceCondition> now = DeletionConditions.compute(
                     before, undiscovered, deleter.failures(), new RemainingContent(left), cluster.now());
             if (!now.equals(before)) {
                 Namespace reported = new NamespaceBuilder(namespace)

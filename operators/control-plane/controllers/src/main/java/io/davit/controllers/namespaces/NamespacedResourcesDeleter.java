@@ -71,7 +71,7 @@ final class NamespacedResourcesDeleter {
     }
 
     private void delete(ServerResource resource, List<ObjectMeta> objects) {
-        if (resource.supports("deletecollection")) {
+        if (resource.supportsVerbs("deletecollection")) {
             metadataClient.deleteAll(resource, namespace);
         } else {
             DeleteOptions options = new DeleteOptions();
@@ -82,15 +82,17 @@ final class NamespacedResourcesDeleter {
 
     /** Applies an action to each resource and returns the remaining objects, omitting resources that have none. */
     private Map<ServerResource, List<ObjectMeta>> forEachResource(
-            Collection<ServerResource> resources, int atOnce, Function<ServerResource, List<ObjectMeta>> action) {
+            Collection<ServerResource> resources, int concurrency, Function<ServerResource, List<ObjectMeta>> action) {
         Map<ServerResource, List<ObjectMeta>> left = new HashMap<>();
-        Concurrently.map(resources, atOnce, resource -> Map.entry(resource, attempt(resource, action))).stream()
+        Concurrently.map(resources, concurrency, resource -> Map.entry(resource, runAndRecordFailure(resource, action)))
+                .stream()
                 .filter(each -> !each.getValue().isEmpty())
                 .forEach(each -> left.put(each.getKey(), each.getValue()));
         return left;
     }
 
-    private List<ObjectMeta> attempt(ServerResource resource, Function<ServerResource, List<ObjectMeta>> action) {
+    private List<ObjectMeta> runAndRecordFailure(
+            ServerResource resource, Function<ServerResource, List<ObjectMeta>> action) {
         try {
             return action.apply(resource);
         } catch (KubernetesClientException e) {

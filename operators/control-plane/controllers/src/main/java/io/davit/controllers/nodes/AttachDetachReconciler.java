@@ -39,7 +39,7 @@ final class AttachDetachReconciler implements Reconciler {
     private static final String CONTROLLER_MANAGED_ANNOTATION =
             "volumes.kubernetes.io/controller-managed-attach-detach";
 
-    private static final String BY_VOLUME = "PersistentVolume";
+    private static final String VOLUME_INDEX = "PersistentVolume";
     private static final String EVENT_SOURCE = "attachdetach-controller";
     private static final String FAILED_ATTACH_VOLUME = "FailedAttachVolume";
     private static final Duration MAX_WAIT_FOR_UNMOUNT = Duration.ofMinutes(6);
@@ -64,7 +64,7 @@ final class AttachDetachReconciler implements Reconciler {
                 CSIDriver.class, any -> nodes.all().stream().map(Key::of).toList());
         attachmentsByNode =
                 cluster.indexed(VolumeAttachment.class, PodReadinessMarker.NODE_INDEX, each -> List.of(nodeName(each)));
-        attachmentsByVolume = cluster.indexed(VolumeAttachment.class, BY_VOLUME, each -> List.of(volumeName(each)));
+        attachmentsByVolume = cluster.indexed(VolumeAttachment.class, VOLUME_INDEX, each -> List.of(volumeName(each)));
         cluster.watchAll(VolumeAttachment.class, this::affectedNodes);
     }
 
@@ -72,7 +72,7 @@ final class AttachDetachReconciler implements Reconciler {
     private List<Key> affectedNodes(VolumeAttachment attachment) {
         return Stream.concat(
                         Stream.of(new Key(null, nodeName(attachment))),
-                        volumes.volume(volumeName(attachment)).stream()
+                        volumes.findVolume(volumeName(attachment)).stream()
                                 .flatMap(each -> volumes.nodesUsing(each).stream()))
                 .toList();
     }
@@ -112,7 +112,7 @@ final class AttachDetachReconciler implements Reconciler {
      */
     private boolean canDetach(Node node, VolumeAttachment attachment, Map<String, Instant> since) {
         String nodeName = node.getMetadata().getName();
-        Optional<String> name = volumes.volume(volumeName(attachment))
+        Optional<String> name = volumes.findVolume(volumeName(attachment))
                 .flatMap(CsiVolume::of)
                 .filter(csi -> csi.attachmentName(nodeName)
                         .equals(attachment.getMetadata().getName()))
@@ -130,7 +130,7 @@ final class AttachDetachReconciler implements Reconciler {
 
     /** A driver without a CSIDriver object requires attaching. */
     private Optional<PersistentVolume> attachableVolume(String name, List<Pod> pods) {
-        return volumes.volume(name)
+        return volumes.findVolume(name)
                 .filter(volume -> volume.getSpec().getCsi() != null)
                 .filter(volume -> pods.stream().anyMatch(pod -> volumes.isBound(volume, pod)))
                 .filter(volume -> drivers.get(
@@ -154,7 +154,7 @@ final class AttachDetachReconciler implements Reconciler {
                             FAILED_ATTACH_VOLUME,
                             "AttachVolume.Attach failed for volume \"%s\" : %s".formatted(name, error.getMessage())));
         } else if (isExclusive(volume)
-                && attachmentsByVolume.find(BY_VOLUME, name).stream()
+                && attachmentsByVolume.find(VOLUME_INDEX, name).stream()
                         .anyMatch(other -> !nodeName(other).equals(node))) {
             recordEvent(
                     pods,

@@ -44,15 +44,16 @@ public final class DeviceTaintEvictionController implements Controller {
         Cache<ResourceClaim> claims = cluster.indexed(
                 ResourceClaim.class,
                 POOL_INDEX,
-                claim -> devices(claim)
-                        .map(DeviceTaintEvictionController::pool)
+                claim -> allocatedDevices(claim)
+                        .map(DeviceTaintEvictionController::poolKey)
                         .distinct()
                         .toList());
-        Cache<ResourceSlice> slices = cluster.indexed(ResourceSlice.class, POOL_INDEX, slice -> List.of(pool(slice)));
+        Cache<ResourceSlice> slices =
+                cluster.indexed(ResourceSlice.class, POOL_INDEX, slice -> List.of(poolKey(slice)));
         cluster.watch(ResourceClaim.class);
         cluster.watchAll(
                 ResourceSlice.class,
-                slice -> claims.find(POOL_INDEX, pool(slice)).stream()
+                slice -> claims.find(POOL_INDEX, poolKey(slice)).stream()
                         .map(Key::of)
                         .toList());
         // The scheduler reserves a claim before it binds the pod.
@@ -67,7 +68,7 @@ public final class DeviceTaintEvictionController implements Controller {
         return ControllerClient.requeueOnConflict(key -> {
             Optional<ResourceClaim> claim = claims.get(key);
             Optional<Duration> left = claim.stream()
-                    .flatMap(DeviceTaintEvictionController::devices)
+                    .flatMap(DeviceTaintEvictionController::allocatedDevices)
                     .flatMap(device -> taints(device, slices)
                             .flatMap(taint -> remainingToleration(taint, device, cluster.now()).stream()))
                     .min(Comparator.naturalOrder());
@@ -103,7 +104,7 @@ public final class DeviceTaintEvictionController implements Controller {
 
     /** Returns the device's {@code NoExecute} taints in the latest generation of its pool. */
     private static Stream<DeviceTaint> taints(DeviceRequestAllocationResult device, Cache<ResourceSlice> slices) {
-        List<ResourceSlice> pool = slices.find(POOL_INDEX, pool(device));
+        List<ResourceSlice> pool = slices.find(POOL_INDEX, poolKey(device));
         long latest = pool.stream()
                 .mapToLong(DeviceTaintEvictionController::generation)
                 .max()
@@ -137,7 +138,7 @@ public final class DeviceTaintEvictionController implements Controller {
                         .flatMap(each -> Stream.ofNullable(each.getResourceClaimName())));
     }
 
-    private static Stream<DeviceRequestAllocationResult> devices(ResourceClaim claim) {
+    private static Stream<DeviceRequestAllocationResult> allocatedDevices(ResourceClaim claim) {
         return Optional.ofNullable(claim.getStatus())
                 .map(status -> status.getAllocation())
                 .map(allocation -> allocation.getDevices())
@@ -149,11 +150,11 @@ public final class DeviceTaintEvictionController implements Controller {
         return slice.getSpec().getPool().getGeneration();
     }
 
-    private static String pool(ResourceSlice slice) {
+    private static String poolKey(ResourceSlice slice) {
         return slice.getSpec().getDriver() + "/" + slice.getSpec().getPool().getName();
     }
 
-    private static String pool(DeviceRequestAllocationResult device) {
+    private static String poolKey(DeviceRequestAllocationResult device) {
         return device.getDriver() + "/" + device.getPool();
     }
 }

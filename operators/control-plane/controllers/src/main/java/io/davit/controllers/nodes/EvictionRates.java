@@ -24,9 +24,9 @@ public record EvictionRates(
      * failed while others have not.
      */
     double rateFor(ZoneHealth.Zone zone) {
-        boolean partly = zone.ready() > 0
-                && zone.notReady() > MAX_TOLERATED_NOT_READY
-                && zone.notReady() >= unhealthyZoneThreshold * zone.size();
+        boolean partly = zone.readyNodes() > 0
+                && zone.notReadyNodes() > MAX_TOLERATED_NOT_READY
+                && zone.notReadyNodes() >= unhealthyZoneThreshold * zone.size();
         return !partly ? primaryRate : zone.size() > largeClusterThreshold ? secondaryRate : 0;
     }
 }

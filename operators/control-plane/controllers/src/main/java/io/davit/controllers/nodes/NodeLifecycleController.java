@@ -60,11 +60,11 @@ public final class NodeLifecycleController implements Controller {
             Node node = nodes.get(key).orElse(null);
             if (node == null) {
                 monitor.forget(key.name());
-                events.remove(key.name());
+                events.onNodeRemoved(key.name());
                 bad.remove(key);
                 return Result.done();
             }
-            events.add(node);
+            events.onNodeAdded(node);
             Duration left =
                     monitor.remainingGracePeriod(node, leases.get(new Key(LEASE_NAMESPACE, key.name())), cluster.now());
             if (!left.isPositive() && !NodeHeartbeatMonitor.isMarkedUnknown(node)) {
@@ -79,10 +79,10 @@ public final class NodeLifecycleController implements Controller {
             }
             Optional<Duration> evictionDelay =
                     ready ? Optional.empty() : evictionDelay(node, ZoneHealth.of(nodes.all()), limiter, cluster.now());
-            List<Taint> taints =
-                    NodeTaints.of(node, evictionDelay.filter(Duration::isZero).isPresent());
+            List<Taint> taints = NodeTaints.desiredTaints(
+                    node, evictionDelay.filter(Duration::isZero).isPresent());
             if (!taints.equals(node.getSpec().getTaints())) {
-                taint(cluster, node, taints);
+                updateTaints(cluster, node, taints);
             }
             pods.sync(node);
             return Stream.concat(Stream.of(left), evictionDelay.stream())
@@ -121,7 +121,7 @@ public final class NodeLifecycleController implements Controller {
         cluster.events().from(EVENT_SOURCE).normal(node, "NodeNotReady", message);
     }
 
-    private static void taint(Cluster cluster, Node node, List<Taint> taints) {
+    private static void updateTaints(Cluster cluster, Node node, List<Taint> taints) {
         ObjectNode patch = JsonNodeFactory.instance.objectNode();
         patch.putObject("metadata").put("resourceVersion", node.getMetadata().getResourceVersion());
         ArrayNode list = patch.putObject("spec").putArray("taints");

@@ -18,7 +18,7 @@ final class NodeRegistrationEvents {
         this.cluster = cluster;
     }
 
-    void add(Node node) {
+    void onNodeAdded(Node node) {
         String name = node.getMetadata().getName();
         Node reference = new NodeBuilder()
                 .withNewMetadata()
@@ -31,7 +31,7 @@ final class NodeRegistrationEvents {
         }
     }
 
-    void remove(String name) {
+    void onNodeRemoved(String name) {
         Node node = nodes.remove(name);
         if (node != null) {
             recordEvent(node, "RemovingNode", "Removing Node");

@@ -43,7 +43,7 @@ final class NodeTaints {
      *
      * @param clears whether a not-ready node also gets a {@code NoExecute} taint, which eventually evicts its pods
      */
-    static List<Taint> of(Node node, boolean clears) {
+    static List<Taint> desiredTaints(Node node, boolean clears) {
         Map<String, Set<String>> desired = new TreeMap<>();
         if (node.getStatus() != null) {
             for (NodeCondition condition : node.getStatus().getConditions()) {

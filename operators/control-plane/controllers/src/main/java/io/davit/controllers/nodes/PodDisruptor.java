@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
 /** Deletes pods involuntarily, after setting their {@code DisruptionTarget} condition. */
 final class PodDisruptor {
 
-    private static final String JSON = "application/json";
+    private static final String APPLICATION_JSON = "application/json";
     private static final String STRATEGIC_MERGE_PATCH = "application/strategic-merge-patch+json";
 
     private final Cluster cluster;
@@ -30,19 +30,19 @@ final class PodDisruptor {
 
     /** Deletes the pod gracefully, so that its kubelet stops it. */
     void evict(Pod pod, Cause cause) {
-        remove(pod, status(cause), null);
+        patchStatusAndDelete(pod, disruptionStatus(cause), null);
     }
 
     /** Force-deletes the pod without waiting for a kubelet. A pod that has not terminated is marked as failed. */
     void forceDelete(Pod pod, @Nullable Cause cause) {
-        ObjectNode status = status(cause);
-        remove(
+        ObjectNode status = disruptionStatus(cause);
+        patchStatusAndDelete(
                 pod,
                 PodStates.isTerminal(pod) ? JsonNodeFactory.instance.objectNode() : status.put("phase", "Failed"),
                 0L);
     }
 
-    private ObjectNode status(@Nullable Cause cause) {
+    private ObjectNode disruptionStatus(@Nullable Cause cause) {
         ObjectNode status = JsonNodeFactory.instance.objectNode();
         if (cause != null) {
             status.putArray("conditions")
@@ -58,7 +58,7 @@ final class PodDisruptor {
         return status;
     }
 
-    private void remove(Pod pod, ObjectNode status, @Nullable Long grace) {
+    private void patchStatusAndDelete(Pod pod, ObjectNode status, @Nullable Long grace) {
         ObjectMeta meta = pod.getMetadata();
         String path = Kind.of(Pod.class).path(meta.getNamespace(), meta.getName());
         DeleteOptions options = new DeleteOptions();
@@ -71,7 +71,7 @@ final class PodDisruptor {
                 patch.set("status", status);
                 cluster.api().send("PATCH", path + "/status", STRATEGIC_MERGE_PATCH, patch);
             }
-            cluster.api().send("DELETE", path, JSON, options);
+            cluster.api().send("DELETE", path, APPLICATION_JSON, options);
         } catch (KubernetesClientException e) {
             if (!cluster.api().isGone(pod, e)) {
                 throw e;

@@ -19,8 +19,8 @@ import java.util.TreeMap;
 /** Tracks which PersistentVolumes the pods on each node use, and enqueues a node when that may have changed. */
 final class PodVolumes {
 
-    private static final String BY_NODE = "node of pods with PVCs";
-    private static final String BY_CLAIM = "PVCs of scheduled pods";
+    private static final String NODE_INDEX = "node of pods with PVCs";
+    private static final String PVC_INDEX = "PVCs of scheduled pods";
 
     private final Cache<Pod> podsByNode;
     private final Cache<Pod> podsByClaim;
@@ -28,8 +28,8 @@ final class PodVolumes {
     private final Cache<PersistentVolume> volumes;
 
     PodVolumes(Cluster cluster) {
-        podsByNode = cluster.indexed(Pod.class, BY_NODE, PodVolumes::nodes);
-        podsByClaim = cluster.indexed(Pod.class, BY_CLAIM, PodVolumes::claimKeys);
+        podsByNode = cluster.indexed(Pod.class, NODE_INDEX, PodVolumes::nodeNames);
+        podsByClaim = cluster.indexed(Pod.class, PVC_INDEX, PodVolumes::claimKeys);
         cluster.watchAll(Pod.class, PodVolumes::nodeKeys);
         claims = cluster.watchAll(PersistentVolumeClaim.class, claim -> nodesUsing(Key.of(claim)));
         volumes = cluster.watchAll(PersistentVolume.class, this::nodesUsing);
@@ -38,9 +38,9 @@ final class PodVolumes {
     /** Returns the pods on a node that have not terminated, by the names of their PersistentVolumes. */
     Map<String, List<Pod>> podsByVolume(String node) {
         Map<String, List<Pod>> used = new TreeMap<>();
-        for (Pod pod : podsByNode.find(BY_NODE, node)) {
+        for (Pod pod : podsByNode.find(NODE_INDEX, node)) {
             for (Volume volume : pod.getSpec().getVolumes()) {
-                claim(pod, volume)
+                findPvc(pod, volume)
                         .map(claim -> claim.getSpec().getVolumeName())
                         .filter(name -> !name.isEmpty())
                         .ifPresent(name -> used.computeIfAbsent(name, any -> new ArrayList<>())
@@ -50,7 +50,7 @@ final class PodVolumes {
         return used;
     }
 
-    Optional<PersistentVolume> volume(String name) {
+    Optional<PersistentVolume> findVolume(String name) {
         return name.isEmpty() ? Optional.empty() : volumes.get(new Key(null, name));
     }
 
@@ -59,7 +59,7 @@ final class PodVolumes {
         ObjectReference reference = volume.getSpec().getClaimRef();
         return reference != null
                 && pod.getSpec().getVolumes().stream()
-                        .flatMap(each -> claim(pod, each).stream())
+                        .flatMap(each -> findPvc(pod, each).stream())
                         .anyMatch(claim -> claim.getMetadata().getUid().equals(reference.getUid()));
     }
 
@@ -72,13 +72,13 @@ final class PodVolumes {
     }
 
     private List<Key> nodesUsing(Key claim) {
-        return podsByClaim.find(BY_CLAIM, claim.toString()).stream()
+        return podsByClaim.find(PVC_INDEX, claim.toString()).stream()
                 .flatMap(pod -> nodeKeys(pod).stream())
                 .toList();
     }
 
     /** The PVC of an ephemeral volume counts only if the pod owns it. */
-    private Optional<PersistentVolumeClaim> claim(Pod pod, Volume volume) {
+    private Optional<PersistentVolumeClaim> findPvc(Pod pod, Volume volume) {
         return PodStates.pvcName(pod, volume)
                 .flatMap(name -> claims.get(new Key(pod.getMetadata().getNamespace(), name)))
                 .filter(claim -> volume.getEphemeral() == null
@@ -88,10 +88,10 @@ final class PodVolumes {
     }
 
     private static List<Key> nodeKeys(Pod pod) {
-        return nodes(pod).stream().map(node -> new Key(null, node)).toList();
+        return nodeNames(pod).stream().map(node -> new Key(null, node)).toList();
     }
 
-    private static List<String> nodes(Pod pod) {
+    private static List<String> nodeNames(Pod pod) {
         return claimKeys(pod).isEmpty() ? List.of() : PodReadinessMarker.nodeNames(pod);
     }
 

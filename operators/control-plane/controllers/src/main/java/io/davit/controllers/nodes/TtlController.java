@@ -41,7 +41,7 @@ public final class TtlController implements Controller {
     }
 
     /** Returns the index of the step that applies to a node count, given the current step. */
-    static int nextStep(int step, int nodes) {
+    static int nextBoundaryIndex(int step, int nodes) {
         int next = step;
         while (nodes > TTL_BOUNDARIES.get(next).maxNodes()) {
             next++;
@@ -52,7 +52,7 @@ public final class TtlController implements Controller {
         return next;
     }
 
-    static int seconds(int step) {
+    static int ttlSecondsAt(int step) {
         return TTL_BOUNDARIES.get(step).seconds();
     }
 
@@ -66,8 +66,8 @@ public final class TtlController implements Controller {
             if (left.isPositive()) {
                 return Result.requeueAfter(left);
             }
-            String desired = Integer.toString(seconds(size.step));
-            nodes.get(key).filter(node -> !desired.equals(ttl(node))).ifPresent(node -> {
+            String desired = Integer.toString(ttlSecondsAt(size.boundaryIndex));
+            nodes.get(key).filter(node -> !desired.equals(ttlAnnotation(node))).ifPresent(node -> {
                 ObjectNode metadata = JsonNodeFactory.instance.objectNode();
                 metadata.putObject("annotations").put(ANNOTATION, desired);
                 controllerClient.patchMetadata(node, metadata);
@@ -76,7 +76,7 @@ public final class TtlController implements Controller {
         });
     }
 
-    private static String ttl(Node node) {
+    private static String ttlAnnotation(Node node) {
         return Objects.requireNonNullElse(node.getMetadata().getAnnotations(), Map.<String, String>of())
                 .getOrDefault(ANNOTATION, "");
     }
@@ -86,9 +86,9 @@ public final class TtlController implements Controller {
 
         private final Cluster cluster;
         private final Cache<Node> nodes;
-        private int count = -1;
+        private int nodeCount = -1;
         private Instant lastChange = Instant.EPOCH;
-        private volatile int step;
+        private volatile int boundaryIndex;
 
         ClusterSize(Cluster cluster, Cache<Node> nodes) {
             this.cluster = cluster;
@@ -97,13 +97,13 @@ public final class TtlController implements Controller {
 
         /** Returns the time until the node count is stable. If the TTL changes, all nodes are enqueued. */
         synchronized Duration timeUntilStable() {
-            if (nodes.size() != count) {
-                count = nodes.size();
+            if (nodes.size() != nodeCount) {
+                nodeCount = nodes.size();
                 lastChange = cluster.now();
             }
             Duration left = Duration.between(cluster.now(), lastChange.plus(STABILIZATION_PERIOD));
-            if (!left.isPositive() && nextStep(step, count) != step) {
-                step = nextStep(step, count);
+            if (!left.isPositive() && nextBoundaryIndex(boundaryIndex, nodeCount) != boundaryIndex) {
+                boundaryIndex = nextBoundaryIndex(boundaryIndex, nodeCount);
                 nodes.all().forEach(node -> cluster.enqueue(Key.of(node)));
             }
             return left;

@@ -16,16 +16,16 @@ record ZoneHealth(Map<String, Zone> zones) {
     private static final String EXCLUDE_DISRUPTION_LABEL = "node.kubernetes.io/exclude-disruption";
 
     /**
-     * @param notReady the number of nodes that are not ready
+     * @param notReadyNodes the number of nodes that are not ready
      */
-    record Zone(int ready, int notReady) {
+    record Zone(int readyNodes, int notReadyNodes) {
 
         int size() {
-            return ready + notReady;
+            return readyNodes + notReadyNodes;
         }
 
         private Zone plus(Zone more) {
-            return new Zone(ready + more.ready, notReady + more.notReady);
+            return new Zone(readyNodes + more.readyNodes, notReadyNodes + more.notReadyNodes);
         }
     }
 
@@ -46,7 +46,7 @@ record ZoneHealth(Map<String, Zone> zones) {
      * pods should be evicted.
      */
     boolean isFullDisruption() {
-        return zones.values().stream().allMatch(zone -> zone.ready() == 0);
+        return zones.values().stream().allMatch(zone -> zone.readyNodes() == 0);
     }
 
     Zone zoneOf(Node node) {

@@ -59,7 +59,7 @@ public final class ResourceQuotaController implements Controller {
         Map<String, Instant> limited = new ConcurrentHashMap<>();
         MetadataInformers.ClusterInformers started =
                 informers.register(cluster, new ReplenishmentListener(cluster, limited.keySet()));
-        return started.wrap(key -> {
+        return started.gateOnCacheSync(key -> {
             String namespace = key.name();
             List<ResourceQuota> existing = quotas.all().stream()
                     .filter(quota -> namespace.equals(quota.getMetadata().getNamespace()))
@@ -88,7 +88,7 @@ public final class ResourceQuotaController implements Controller {
                 .map(quota -> Quota.fromSpec(
                         (ObjectNode) Json.parse(cluster.api().toTree(quota).toString())))
                 .toList();
-        List<ResourceList> used = new UsageCalculator(cluster.api(), namespace).of(desired, resources);
+        List<ResourceList> used = new UsageCalculator(cluster.api(), namespace).calculateUsage(desired, resources);
         boolean written = true;
         for (int i = 0; i < quotas.size(); i++) {
             written &= updateStatus(cluster, quotas.get(i), used.get(i));

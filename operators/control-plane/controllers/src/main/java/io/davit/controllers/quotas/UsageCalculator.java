@@ -33,15 +33,15 @@ final class UsageCalculator {
     }
 
     /** Returns each quota's usage, with zero for unused resources. */
-    List<ResourceList> of(List<Quota> quotas, List<ServerResource> resources) {
+    List<ResourceList> calculateUsage(List<Quota> quotas, List<ServerResource> resources) {
         List<ResourceList> used = new ArrayList<>(Collections.nCopies(quotas.size(), ResourceList.empty()));
         for (ServerResource resource : resources) {
             QuotaEvaluator quotaEvaluator = QuotaEvaluator.of(new GroupResource(resource.group(), resource.plural()));
-            if (!resource.namespaced() || !resource.supports("list")) {
+            if (!resource.namespaced() || !resource.supportsVerbs("list")) {
                 continue;
             }
             for (int i = 0; i < quotas.size(); i++) {
-                add(used, i, ResourceList.ofEach(List.copyOf(quotas.get(i).matchingResources(quotaEvaluator)), 0));
+                addUsage(used, i, ResourceList.ofEach(List.copyOf(quotas.get(i).matchingResources(quotaEvaluator)), 0));
             }
             if (quotas.stream()
                     .anyMatch(quota -> !quota.matchingResources(quotaEvaluator).isEmpty())) {
@@ -49,7 +49,7 @@ final class UsageCalculator {
                         resource, quotaEvaluator.isCountOnly() ? ACCEPT_METADATA : ACCEPT_FULL_OBJECTS, object -> {
                             for (int i = 0; i < quotas.size(); i++) {
                                 if (quotas.get(i).appliesTo(quotaEvaluator, object)) {
-                                    add(
+                                    addUsage(
                                             used,
                                             i,
                                             quotaEvaluator
@@ -63,7 +63,7 @@ final class UsageCalculator {
         return used;
     }
 
-    private static void add(List<ResourceList> used, int quota, ResourceList more) {
+    private static void addUsage(List<ResourceList> used, int quota, ResourceList more) {
         used.set(quota, used.get(quota).plus(more));
     }
 

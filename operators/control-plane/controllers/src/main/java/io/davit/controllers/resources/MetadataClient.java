@@ -67,12 +67,12 @@ public final class MetadataClient {
      * Patches the metadata, unless the object was modified or replaced since it was read; then the server responds with
      * 409 or 404.
      */
-    public ObjectMeta patch(ServerResource resource, ObjectMeta of, ObjectNode metadata) {
+    public ObjectMeta patch(ServerResource resource, ObjectMeta object, ObjectNode metadata) {
         ObjectNode patch = metadata.objectNode();
         patch.set("metadata", metadata);
-        metadata.put("uid", of.getUid());
-        metadata.put("resourceVersion", of.getResourceVersion());
-        String path = resource.path(of.getNamespace(), of.getName());
+        metadata.put("uid", object.getUid());
+        metadata.put("resourceVersion", object.getResourceVersion());
+        String path = resource.path(object.getNamespace(), object.getName());
         JsonNode changed = api.send("PATCH", path, "application/merge-patch+json", patch, JsonNode.class);
         return api.fromTree(changed.path("metadata"), ObjectMeta.class);
     }

@@ -30,7 +30,7 @@ final class MetadataInformer implements AutoCloseable {
         this.onUpsert = onUpsert;
         this.onDelete = onDelete;
         this.informer =
-                api.informer(resource.path(null), PartialObjectMetadata.class, ReducedMetadata::of, this::dispatch);
+                api.informer(resource.path(null), PartialObjectMetadata.class, ReducedMetadata::reduce, this::dispatch);
     }
 
     /** Starts the watch. The result completes when all existing objects have been reported. */
@@ -43,14 +43,14 @@ final class MetadataInformer implements AutoCloseable {
         return informer.all().stream().map(PartialObjectMetadata::getMetadata);
     }
 
-    List<ObjectMeta> cachedIn(String namespace) {
+    List<ObjectMeta> cachedObjectsIn(String namespace) {
         return informer.all().stream()
                 .filter(object -> namespace.equals(ReducedMetadata.namespaceOf(object)))
                 .map(PartialObjectMetadata::getMetadata)
                 .toList();
     }
 
-    Optional<ObjectMeta> cachedObjects(@Nullable String namespace, String name) {
+    Optional<ObjectMeta> getCached(@Nullable String namespace, String name) {
         return Optional.ofNullable(informer.get(new Key(namespace, name))).map(PartialObjectMetadata::getMetadata);
     }
 

@@ -67,9 +67,9 @@ public final class MetadataInformers {
         return started;
     }
 
-    private synchronized void stop(KubernetesClient client, ClusterInformers started) {
+    private synchronized void stop(KubernetesClient client, ClusterInformers informers) {
         clusters.remove(client);
-        started.stop();
+        informers.stop();
     }
 
     /** The watches of one cluster. */
@@ -97,7 +97,7 @@ public final class MetadataInformers {
          * Wraps a controller's reconcile function, so that it runs only once the caches have synced and the watches'
          * own keys are handled too.
          */
-        public Reconciler wrap(Reconciler delegate) {
+        public Reconciler gateOnCacheSync(Reconciler delegate) {
             return key -> {
                 if (key.equals(DISCOVERY_KEY)) {
                     return refresh();
@@ -141,7 +141,7 @@ public final class MetadataInformers {
                         .completeOnTimeout(null, SYNC_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)
                         .join();
                 synced = true;
-                return Result.requeueAfter(discovery.failed().isEmpty() ? DISCOVERY_PERIOD : RETRY_DELAY);
+                return Result.requeueAfter(discovery.failedGroupVersions().isEmpty() ? DISCOVERY_PERIOD : RETRY_DELAY);
             } finally {
                 lock.unlock();
             }
@@ -154,12 +154,12 @@ public final class MetadataInformers {
 
         /** Returns the groups that failed the last discovery, with the error. */
         public Map<String, String> failedGroups() {
-            return discovery.failed();
+            return discovery.failedGroupVersions();
         }
 
         /** Returns an object from the cache; also empty if its resource is not watched. */
         public Optional<ObjectMeta> getCached(ServerResource resource, @Nullable String namespace, String name) {
-            return Optional.ofNullable(watches.get(resource)).flatMap(watch -> watch.cachedObjects(namespace, name));
+            return Optional.ofNullable(watches.get(resource)).flatMap(watch -> watch.getCached(namespace, name));
         }
 
         /** Returns when a namespace started terminating; empty if it is not terminating. */
@@ -180,7 +180,7 @@ public final class MetadataInformers {
         public Map<ServerResource, List<ObjectMeta>> namespaceContent(String namespace) {
             Map<ServerResource, List<ObjectMeta>> content = new HashMap<>();
             watches.forEach((resource, watch) -> {
-                List<ObjectMeta> objects = resource.namespaced() ? watch.cachedIn(namespace) : List.of();
+                List<ObjectMeta> objects = resource.namespaced() ? watch.cachedObjectsIn(namespace) : List.of();
                 if (!objects.isEmpty()) {
                     content.put(resource, objects);
                 }
@@ -192,7 +192,7 @@ public final class MetadataInformers {
          * Returns the resource of a kind in its preferred version; empty if the kind is not served in the given
          * version.
          */
-        public Optional<ServerResource> find(String apiVersion, String kind) {
+        public Optional<ServerResource> findResource(String apiVersion, String kind) {
             Discovery now = discovery;
             return now.allVersions().stream()
                     .filter(match ->

@@ -11,7 +11,7 @@ final class ReducedMetadata {
 
     private ReducedMetadata() {}
 
-    static PartialObjectMetadata of(PartialObjectMetadata object) {
+    static PartialObjectMetadata reduce(PartialObjectMetadata object) {
         ObjectMeta full = object.getMetadata();
         String namespace =
                 full.getNamespace() == null ? null : full.getNamespace().intern();

@@ -56,7 +56,7 @@ public final class ClusterRoleAggregationController implements Controller {
                         List<PolicyRule> rules =
                                 aggregatedRules(role, roles.getFirst().all());
                         if (!rules.equals(role.getRules())) {
-                            apply(cluster, role, rules);
+                            applyRules(cluster, role, rules);
                         }
                     });
             return Result.done();
@@ -92,7 +92,7 @@ public final class ClusterRoleAggregationController implements Controller {
         return List.copyOf(rules);
     }
 
-    private void apply(Cluster cluster, ClusterRole role, List<PolicyRule> rules) {
+    private void applyRules(Cluster cluster, ClusterRole role, List<PolicyRule> rules) {
         cluster.client()
                 .resource(new ClusterRoleBuilder()
                         .withNewMetadata()

@@ -13,7 +13,7 @@ import io.fabric8.kubernetes.client.KubernetesClientException;
 /** Checks and removes the finalizers of terminating objects. */
 final class Finalizers {
 
-    private static final String JSON = "application/json";
+    private static final String APPLICATION_JSON = "application/json";
 
     private Finalizers() {}
 
@@ -41,7 +41,7 @@ final class Finalizers {
                     .filter(each -> !each.asText().equals(finalizer))
                     .forEach(left::add);
             metadata.set("finalizers", left);
-            cluster.api().send("PUT", path, JSON, existing, JsonNode.class);
+            cluster.api().send("PUT", path, APPLICATION_JSON, existing, JsonNode.class);
         } catch (KubernetesClientException e) {
             if (e.getCode() != 404) {
                 throw e;

@@ -153,7 +153,7 @@ public final class PersistentVolumeController implements Controller {
             }
             Optional<String> mismatch = VolumeMatcher.isBoundTo(volume.get(), claim)
                     ? Optional.empty()
-                    : VolumeMatcher.mismatch(claim, volume.get());
+                    : VolumeMatcher.mismatchReason(claim, volume.get());
             boolean isBoundElsewhere =
                     volume.get().getSpec().getClaimRef() != null && !VolumeMatcher.isBoundTo(volume.get(), claim);
             if (isBoundElsewhere && isBindCompleted(claim)) {
@@ -162,9 +162,10 @@ public final class PersistentVolumeController implements Controller {
                         "ClaimMisbound",
                         "Two claims are bound to the same volume, this one is bound incorrectly");
             } else if (isBoundElsewhere) {
-                warn(claim, "FailedBinding", "volume \"%s\" already bound to a different claim.".formatted(name));
+                recordWarning(
+                        claim, "FailedBinding", "volume \"%s\" already bound to a different claim.".formatted(name));
             } else if (mismatch.isPresent()) {
-                warn(
+                recordWarning(
                         claim,
                         "VolumeMismatch",
                         "Cannot bind to requested volume \"%s\": %s".formatted(name, mismatch.get()));
@@ -180,7 +181,7 @@ public final class PersistentVolumeController implements Controller {
         private Optional<PersistentVolume> volumeFor(PersistentVolumeClaim claim) {
             return waitsForFirstConsumer(claim)
                     ? VolumeMatcher.findPrebound(claim, volumes.all())
-                    : VolumeMatcher.of(claim, volumes.all());
+                    : VolumeMatcher.findBestMatch(claim, volumes.all());
         }
 
         private boolean waitsForFirstConsumer(PersistentVolumeClaim claim) {
@@ -263,7 +264,7 @@ public final class PersistentVolumeController implements Controller {
             if ("Lost".equals(claim.getStatus().getPhase())) {
                 return;
             }
-            warn(claim, reason, message);
+            recordWarning(claim, reason, message);
             controllerClient.replaceStatus(new PersistentVolumeClaimBuilder(claim)
                     .editStatus()
                     .withPhase("Lost")
@@ -276,7 +277,7 @@ public final class PersistentVolumeController implements Controller {
             String name = claim.getSpec().getStorageClassName();
             if (name == null) {
                 Optional<StorageClass> defaultClass = storageClasses.all().stream()
-                        .filter(PersistentVolumeController::isDefault)
+                        .filter(PersistentVolumeController::isDefaultClass)
                         .max(Comparator.comparing(each -> each.getMetadata().getCreationTimestamp()));
                 if (defaultClass.isPresent()) {
                     controllerClient.replace(new PersistentVolumeClaimBuilder(claim)
@@ -290,7 +291,8 @@ public final class PersistentVolumeController implements Controller {
             }
             Optional<StorageClass> storage = classOf(claim);
             if (storage.isEmpty() && name != null && !name.isEmpty()) {
-                warn(claim, "ProvisioningFailed", "storageclass.storage.k8s.io \"%s\" not found".formatted(name));
+                recordWarning(
+                        claim, "ProvisioningFailed", "storageclass.storage.k8s.io \"%s\" not found".formatted(name));
             } else if (storage.isEmpty()) {
                 recordEvent(
                         claim,
@@ -345,13 +347,13 @@ public final class PersistentVolumeController implements Controller {
             cluster.events().from(EVENT_SOURCE).normal(claim, reason, message);
         }
 
-        private void warn(PersistentVolumeClaim claim, String reason, String message) {
+        private void recordWarning(PersistentVolumeClaim claim, String reason, String message) {
             cluster.events().from(EVENT_SOURCE).warning(claim, reason, message);
         }
     }
 
     /** Returns whether this is a default StorageClass. */
-    public static boolean isDefault(StorageClass each) {
+    public static boolean isDefaultClass(StorageClass each) {
         return each.getMetadata().getAnnotations() != null
                 && "true".equals(each.getMetadata().getAnnotations().get(DEFAULT_CLASS));
     }

@@ -62,7 +62,7 @@ public final class PvcProtectionController implements Controller {
             }
         });
         PvcsInUse used = new PvcsInUse(cluster);
-        return started.wrap(ControllerClient.requeueOnConflict(key -> {
+        return started.gateOnCacheSync(ControllerClient.requeueOnConflict(key -> {
             Optional<PersistentVolumeClaim> deleted =
                     claims.get(key).filter(claim -> Finalizers.isBlockedBy(claim, FINALIZER));
             if (deleted.isPresent() && !used.contains(key)) {

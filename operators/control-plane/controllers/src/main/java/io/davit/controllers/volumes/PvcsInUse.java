@@ -28,17 +28,17 @@ final class PvcsInUse {
     }
 
     boolean contains(Key claim) {
-        return inNamespace(Objects.requireNonNullElse(claim.namespace(), ""), System.nanoTime())
+        return namesInNamespace(Objects.requireNonNullElse(claim.namespace(), ""), System.nanoTime())
                 .contains(claim.name());
     }
 
     /** Returns the PVCs in use in a namespace, as of this {@link System#nanoTime()} or later. */
-    private synchronized Set<String> inNamespace(String desired, long since) {
+    private synchronized Set<String> namesInNamespace(String desired, long since) {
         if (!desired.equals(namespace) || requestedAt - since < 0) {
             long now = System.nanoTime();
             claims = cluster.client().pods().inNamespace(desired).list().getItems().stream()
                     .filter(PvcsInUse::isScheduled)
-                    .flatMap(PvcsInUse::claims)
+                    .flatMap(PvcsInUse::claimNames)
                     .collect(Collectors.toSet());
             namespace = desired;
             requestedAt = now;
@@ -54,7 +54,7 @@ final class PvcsInUse {
      * Returns the PVCs that a pod protects. A pod in foreground deletion waits for the PVCs of its ephemeral volumes,
      * so those must not wait for it.
      */
-    private static Stream<String> claims(Pod pod) {
+    private static Stream<String> claimNames(Pod pod) {
         return pod.getSpec().getVolumes().stream()
                 .filter(volume -> volume.getEphemeral() == null || !isShutDown(pod))
                 .flatMap(volume -> PodStates.pvcName(pod, volume).stream());

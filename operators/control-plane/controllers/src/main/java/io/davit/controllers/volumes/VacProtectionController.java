@@ -32,11 +32,12 @@ public final class VacProtectionController implements Controller {
     @Override
     public Reconciler start(Cluster cluster) {
         Cache<VolumeAttributesClass> classes = cluster.watch(VolumeAttributesClass.class);
-        Cache<PersistentVolume> volumes = cluster.indexed(PersistentVolume.class, INDEX, each -> classes(each));
+        Cache<PersistentVolume> volumes =
+                cluster.indexed(PersistentVolume.class, INDEX, each -> attributesClassNames(each));
         Cache<PersistentVolumeClaim> claims =
-                cluster.indexed(PersistentVolumeClaim.class, INDEX, each -> classes(each));
-        cluster.watchAll(PersistentVolume.class, each -> keys(classes(each)));
-        cluster.watchAll(PersistentVolumeClaim.class, each -> keys(classes(each)));
+                cluster.indexed(PersistentVolumeClaim.class, INDEX, each -> attributesClassNames(each));
+        cluster.watchAll(PersistentVolume.class, each -> keys(attributesClassNames(each)));
+        cluster.watchAll(PersistentVolumeClaim.class, each -> keys(attributesClassNames(each)));
         return ControllerClient.requeueOnConflict(key -> {
             classes.get(key)
                     .filter(found -> Finalizers.isBlockedBy(found, FINALIZER))
@@ -47,13 +48,13 @@ public final class VacProtectionController implements Controller {
         });
     }
 
-    private static List<String> classes(PersistentVolume volume) {
+    private static List<String> attributesClassNames(PersistentVolume volume) {
         return Stream.ofNullable(volume.getSpec().getVolumeAttributesClassName())
                 .toList();
     }
 
     /** Returns the requested class, the current one, and the target of a modification in progress. */
-    private static List<String> classes(PersistentVolumeClaim claim) {
+    private static List<String> attributesClassNames(PersistentVolumeClaim claim) {
         Optional<PersistentVolumeClaimStatus> status = Optional.ofNullable(claim.getStatus());
         return Stream.of(
                         Optional.ofNullable(claim.getSpec().getVolumeAttributesClassName()),

@@ -25,14 +25,14 @@ final class VolumeMatcher {
     private VolumeMatcher() {}
 
     /** Returns the PV that is reserved for the PVC, or else the smallest that matches. */
-    static Optional<PersistentVolume> of(PersistentVolumeClaim claim, Collection<PersistentVolume> volumes) {
+    static Optional<PersistentVolume> findBestMatch(PersistentVolumeClaim claim, Collection<PersistentVolume> volumes) {
         return findPrebound(claim, volumes)
                 .or(() -> volumes.stream()
                         .filter(volume -> volume.getSpec().getClaimRef() == null
                                 && volume.getMetadata().getDeletionTimestamp() == null
-                                && mismatch(claim, volume).isEmpty())
+                                && mismatchReason(claim, volume).isEmpty())
                         .min(Comparator.comparing((PersistentVolume volume) ->
-                                        size(volume.getSpec().getCapacity()))
+                                        storageSize(volume.getSpec().getCapacity()))
                                 .thenComparing(volume -> volume.getMetadata().getName())));
     }
 
@@ -52,9 +52,9 @@ final class VolumeMatcher {
     }
 
     /** Returns why the PVC cannot bind to the PV; empty if it can. */
-    static Optional<String> mismatch(PersistentVolumeClaim claim, PersistentVolume volume) {
-        if (size(volume.getSpec().getCapacity())
-                        .compareTo(size(claim.getSpec().getResources().getRequests()))
+    static Optional<String> mismatchReason(PersistentVolumeClaim claim, PersistentVolume volume) {
+        if (storageSize(volume.getSpec().getCapacity())
+                        .compareTo(storageSize(claim.getSpec().getResources().getRequests()))
                 < 0) {
             return Optional.of("requested PV is too small");
         }
@@ -62,8 +62,8 @@ final class VolumeMatcher {
                 .equals(nullToEmpty(volume.getSpec().getStorageClassName()))) {
             return Optional.of("storageClassName does not match");
         }
-        if (!volumeMode(claim.getSpec().getVolumeMode())
-                .equals(volumeMode(volume.getSpec().getVolumeMode()))) {
+        if (!volumeModeOrDefault(claim.getSpec().getVolumeMode())
+                .equals(volumeModeOrDefault(volume.getSpec().getVolumeMode()))) {
             return Optional.of("incompatible volumeMode");
         }
         if (!volume.getSpec().getAccessModes().containsAll(claim.getSpec().getAccessModes())) {
@@ -75,12 +75,12 @@ final class VolumeMatcher {
         return selected ? Optional.empty() : Optional.of("selector does not match");
     }
 
-    private static BigDecimal size(@Nullable Map<String, Quantity> amounts) {
+    private static BigDecimal storageSize(@Nullable Map<String, Quantity> amounts) {
         Quantity size = amounts == null ? null : amounts.get(STORAGE);
         return size == null ? BigDecimal.ZERO : size.getNumericalAmount();
     }
 
-    private static String volumeMode(@Nullable String mode) {
+    private static String volumeModeOrDefault(@Nullable String mode) {
         return isEmpty(mode) ? "Filesystem" : nullToEmpty(mode);
     }
 

@@ -63,12 +63,12 @@ public final class ControlledObjects<O extends HasMetadata, T extends HasMetadat
         this.selector = selector;
         this.ownershipFilter = ownershipFilter;
         this.owners = cluster.indexed(owner, SELECTOR_INDEX, each -> List.of(selectorKey(each)));
-        this.objects = byController(cluster, kind);
+        this.objects = cacheByController(cluster, kind);
         cluster.watchAll(kind, this::affectedOwners);
     }
 
     /** Returns the informer of a kind, indexed for {@link #controlledBy}. */
-    public static <T extends HasMetadata> Cache<T> byController(Cluster cluster, Class<T> kind) {
+    public static <T extends HasMetadata> Cache<T> cacheByController(Cluster cluster, Class<T> kind) {
         return cluster.indexed(
                 kind,
                 CONTROLLER_INDEX,
@@ -94,7 +94,7 @@ public final class ControlledObjects<O extends HasMetadata, T extends HasMetadat
      * Returns the objects that the owner controls and selects. Matching orphans are adopted, and objects that no longer
      * match are released.
      */
-    public List<T> of(O owner) {
+    public List<T> claimObjects(O owner) {
         boolean ownerIsLive = owner.getMetadata().getDeletionTimestamp() == null;
         List<T> all = new ArrayList<>();
         for (T each : controlledBy(objects, owner.getMetadata().getUid())) {
@@ -213,10 +213,10 @@ public final class ControlledObjects<O extends HasMetadata, T extends HasMetadat
 
     private boolean isOwnerKind(OwnerReference reference) {
         return reference.getKind().equals(ownerKind.name())
-                && group(reference.getApiVersion()).equals(group(ownerKind.apiVersion()));
+                && apiGroupOf(reference.getApiVersion()).equals(apiGroupOf(ownerKind.apiVersion()));
     }
 
-    private static String group(String apiVersion) {
+    private static String apiGroupOf(String apiVersion) {
         int slash = apiVersion.indexOf('/');
         return slash < 0 ? "" : apiVersion.substring(0, slash);
     }

@@ -23,7 +23,7 @@ public final class ControllerClient {
 
     private static final String FIELD_MANAGER = "kube-controller-manager";
     private static final String FIELD_MANAGER_QUERY = "?fieldManager=" + FIELD_MANAGER;
-    private static final String JSON = "application/json";
+    private static final String APPLICATION_JSON = "application/json";
     private static final Duration CONFLICT_RETRY_DELAY = Duration.ofMillis(50);
 
     private final ClusterClient api;
@@ -87,7 +87,7 @@ public final class ControllerClient {
         return api.send(
                 method,
                 path + FIELD_MANAGER_QUERY,
-                JSON,
+                APPLICATION_JSON,
                 object,
                 Kind.of(object).type());
     }
@@ -121,7 +121,7 @@ public final class ControllerClient {
         options.setPropagationPolicy(propagation);
         options.setPreconditions(new Preconditions(null, object.getMetadata().getUid()));
         try {
-            return Optional.of(api.send("DELETE", path(object), JSON, options, JsonNode.class));
+            return Optional.of(api.send("DELETE", path(object), APPLICATION_JSON, options, JsonNode.class));
         } catch (KubernetesClientException e) {
             if (api.isGone(object, e)) {
                 return Optional.empty();

@@ -9,7 +9,7 @@ public final class ReplicaCounts {
     private ReplicaCounts() {}
 
     /** Resolves a number or a percentage of the total, rounding up or down. */
-    public static int resolveIntOrPercent(@Nullable IntOrString amount, int all, boolean up) {
+    public static int resolveIntOrPercent(@Nullable IntOrString amount, int total, boolean roundUp) {
         if (amount == null) {
             return 0;
         }
@@ -17,7 +17,7 @@ public final class ReplicaCounts {
             return amount.getIntVal();
         }
         long percent = Long.parseLong(amount.getStrVal().replace("%", ""));
-        return (int) ((percent * all + (up ? 99 : 0)) / 100);
+        return (int) ((percent * total + (roundUp ? 99 : 0)) / 100);
     }
 
     public static int orZero(@Nullable Integer number) {

@@ -56,7 +56,7 @@ class TopologyHintsTest {
     void trafficDistributionSetsHintsOnReadyEndpoints(String distribution, String ready, String other) {
         List<Endpoint> endpoints = List.of(endpoint("a", true), endpoint("b", false));
 
-        assertThat(TopologyHints.add(service(distribution, Map.of()), "IPv4", endpoints, () -> EQUAL_ZONES, false))
+        assertThat(TopologyHints.addHints(service(distribution, Map.of()), "IPv4", endpoints, () -> EQUAL_ZONES, false))
                 .isEmpty();
 
         assertThat(endpoints).extracting(TopologyHintsTest::formatHints).containsExactly(ready, other);
@@ -67,15 +67,15 @@ class TopologyHintsTest {
         Service service = service("PreferSameNode", Map.of("service.kubernetes.io/topology-mode", "Auto"));
         List<Endpoint> endpoints = List.of(endpoint("a", true), endpoint("a", true));
 
-        assertThat(TopologyHints.add(service, "IPv4", endpoints, () -> EQUAL_ZONES, false))
+        assertThat(TopologyHints.addHints(service, "IPv4", endpoints, () -> EQUAL_ZONES, false))
                 .get()
                 .extracting(TopologyHints.HintEvent::message)
                 .isEqualTo("Topology Aware Hints has been enabled, addressType: IPv4");
         assertThat(endpoints).extracting(TopologyHintsTest::formatHints).containsExactly("b", "a");
-        assertThat(TopologyHints.add(service, "IPv4", endpoints, () -> EQUAL_ZONES, true))
+        assertThat(TopologyHints.addHints(service, "IPv4", endpoints, () -> EQUAL_ZONES, true))
                 .as("said once")
                 .isEmpty();
-        assertThat(TopologyHints.add(service, "IPv6", List.of(endpoint("a", true)), () -> EQUAL_ZONES, true))
+        assertThat(TopologyHints.addHints(service, "IPv6", List.of(endpoint("a", true)), () -> EQUAL_ZONES, true))
                 .get()
                 .extracting(TopologyHints.HintEvent::message)
                 .isEqualTo("Insufficient number of endpoints (1 endpoints, 2 zones), addressType: IPv6");

@@ -38,7 +38,7 @@ final class OwnershipModel {
     }
 
     /** Every object that is left, with its owners. */
-    Map<String, Set<String>> remaining() {
+    Map<String, Set<String>> remainingObjects() {
         return owners;
     }
 }

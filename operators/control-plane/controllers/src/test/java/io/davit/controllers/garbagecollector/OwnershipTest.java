@@ -87,8 +87,8 @@ class OwnershipTest {
         createGraph(random);
         assertMatchesModel("after all were made");
 
-        for (int i = 0; i < DELETION_COUNT && !model.remaining().isEmpty(); i++) {
-            List<String> existing = List.copyOf(model.remaining().keySet());
+        for (int i = 0; i < DELETION_COUNT && !model.remainingObjects().isEmpty(); i++) {
+            List<String> existing = List.copyOf(model.remainingObjects().keySet());
             String name = existing.get(random.nextInt(existing.size()));
             DeletionPropagation policy = DeletionPropagation.values()[random.nextInt(3)];
             client.configMaps()
@@ -105,7 +105,7 @@ class OwnershipTest {
     private void createGraph(Random random) {
         for (int i = 0; i < OBJECT_COUNT; i++) {
             Set<String> owners = new TreeSet<>();
-            for (String other : List.copyOf(model.remaining().keySet())) {
+            for (String other : List.copyOf(model.remainingObjects().keySet())) {
                 if (random.nextInt(4) == 0) {
                     owners.add(other);
                 }
@@ -129,12 +129,12 @@ class OwnershipTest {
             model.add(name, owners);
         }
         model.collectGarbage();
-        List<String> left = List.copyOf(model.remaining().keySet());
+        List<String> left = List.copyOf(model.remainingObjects().keySet());
         for (int i = 0; i < 2 && !left.isEmpty(); i++) {
             String owner = left.get(random.nextInt(left.size()));
             String dependent = left.get(random.nextInt(left.size()));
             // Without owners an object would become a dependent; that is another graph, not a circle.
-            Set<String> owners = model.remaining().getOrDefault(dependent, Set.of());
+            Set<String> owners = model.remainingObjects().getOrDefault(dependent, Set.of());
             if (!owners.isEmpty() && !owner.equals(dependent) && !owners.contains(owner)) {
                 addOwner(dependent, reference(owner, random.nextBoolean()));
                 model.addOwner(owner, dependent);
@@ -177,7 +177,7 @@ class OwnershipTest {
                 .alias(when)
                 .untilAsserted(() -> {
                     int before = idlePolls.getAndSet(0);
-                    assertThat(liveGraph()).isEqualTo(model.remaining());
+                    assertThat(liveGraph()).isEqualTo(model.remainingObjects());
                     idlePolls.set(controllers.isIdle() ? before + 1 : 0);
                     assertThat(idlePolls)
                             .as("consecutive polls with idle controllers")

@@ -50,12 +50,12 @@ class AttachDetachControllerTest {
         VolumeAttachment attachment = awaitAttachment("data");
         assertThat(attachment.getMetadata().getName())
                 .isEqualTo("csi-6e18a8c67b546264106884be0ab1c5c960f6f63329c9a9b2e6436411033461c0");
-        assertThat(attachedTo("a")).isEmpty();
+        assertThat(volumesAttachedTo("a")).isEmpty();
         patchStatus(attachment, "{'attachError': {'message': 'quota exceeded'}}");
         awaitEvent("first", "AttachVolume.Attach failed for volume \"data\" : quota exceeded");
         patchStatus(attachment, "{'attached': true, 'attachError': null}");
         awaitEvent("first", "AttachVolume.Attach succeeded");
-        assertThat(attachedTo("a")).containsExactly("kubernetes.io/csi/disks.example.com^data");
+        assertThat(volumesAttachedTo("a")).containsExactly("kubernetes.io/csi/disks.example.com^data");
 
         patchStatus(node, "{'volumesInUse': ['kubernetes.io/csi/disks.example.com^data']}");
         createNode("b");
@@ -69,7 +69,7 @@ class AttachDetachControllerTest {
 
         patchStatus(node, "{'volumesInUse': null}");
         eventually().untilAsserted(() -> assertThat(nodesOf("data")).containsExactly("b"));
-        assertThat(attachedTo("a")).isEmpty();
+        assertThat(volumesAttachedTo("a")).isEmpty();
     }
 
     @Test
@@ -190,7 +190,7 @@ class AttachDetachControllerTest {
                 .toList();
     }
 
-    private List<String> attachedTo(String node) {
+    private List<String> volumesAttachedTo(String node) {
         return client.nodes().withName(node).get().getStatus().getVolumesAttached().stream()
                 .map(AttachedVolume::getName)
                 .toList();

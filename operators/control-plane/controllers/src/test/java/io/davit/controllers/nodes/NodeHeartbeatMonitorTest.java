@@ -29,24 +29,24 @@ class NodeHeartbeatMonitorTest {
                 .build());
     }
 
-    private Duration timeout(Instant renewed, int seconds) {
+    private Duration remainingGracePeriod(Instant renewed, int seconds) {
         return monitor.remainingGracePeriod(NODE, leaseRenewedAt(renewed), START.plusSeconds(seconds));
     }
 
     @Test
     void aNodeIsUnresponsiveAfter51Seconds() {
-        assertThat(timeout(START, 0)).isEqualTo(Duration.ofSeconds(50));
-        assertThat(timeout(START, 20)).isEqualTo(Duration.ofSeconds(30));
-        assertThat(timeout(START, 50)).isEqualTo(Duration.ofSeconds(1));
+        assertThat(remainingGracePeriod(START, 0)).isEqualTo(Duration.ofSeconds(50));
+        assertThat(remainingGracePeriod(START, 20)).isEqualTo(Duration.ofSeconds(30));
+        assertThat(remainingGracePeriod(START, 50)).isEqualTo(Duration.ofSeconds(1));
         elapsed = Duration.ofSeconds(1);
-        assertThat(timeout(START, 51)).isZero();
+        assertThat(remainingGracePeriod(START, 51)).isZero();
     }
 
     @Test
     void aClockJumpGrantsAGracePeriod() {
-        timeout(START, 0);
-        assertThat(timeout(START, 3600)).isEqualTo(Duration.ofSeconds(1));
-        assertThat(timeout(START.plusSeconds(3600), 3600)).isEqualTo(Duration.ofSeconds(50));
+        remainingGracePeriod(START, 0);
+        assertThat(remainingGracePeriod(START, 3600)).isEqualTo(Duration.ofSeconds(1));
+        assertThat(remainingGracePeriod(START.plusSeconds(3600), 3600)).isEqualTo(Duration.ofSeconds(50));
     }
 
     @Test

@@ -18,9 +18,10 @@ class TtlControllerTest {
         "2001, 300, 5, 0"
     })
     void theTtlGrowsWithClusterSize(int many, int seconds, int fewer, int then) {
-        int step = TtlController.nextStep(0, many);
+        int step = TtlController.nextBoundaryIndex(0, many);
 
-        assertThat(TtlController.seconds(step)).isEqualTo(seconds);
-        assertThat(TtlController.seconds(TtlController.nextStep(step, fewer))).isEqualTo(then);
+        assertThat(TtlController.ttlSecondsAt(step)).isEqualTo(seconds);
+        assertThat(TtlController.ttlSecondsAt(TtlController.nextBoundaryIndex(step, fewer)))
+                .isEqualTo(then);
     }
 }

@@ -25,8 +25,8 @@ class ReducedMetadataTest {
         UID + ", 99999999999999999999",
         UID + ","
     })
-    void keepsTheIdentityExactly(String uid, String version) {
-        PartialObjectMetadata retained = reduced(sampleMetadata().withUid(uid).withResourceVersion(version));
+    void preservesNameUidAndResourceVersion(String uid, String version) {
+        PartialObjectMetadata retained = reduce(sampleMetadata().withUid(uid).withResourceVersion(version));
 
         assertThat(ReducedMetadata.namespaceOf(retained)).isEqualTo("shop");
         assertThat(retained.getMetadata())
@@ -41,14 +41,14 @@ class ReducedMetadataTest {
     void keepsOwnersFinalizersAndDeletion() {
         ObjectMetaBuilder owned =
                 sampleMetadata().addNewOwnerReference().withName("owner").endOwnerReference();
-        assertThat(reduced(owned).getMetadata().getOwnerReferences())
+        assertThat(reduce(owned).getMetadata().getOwnerReferences())
                 .extracting(OwnerReference::getName)
                 .containsExactly("owner");
-        assertThat(reduced(sampleMetadata().withFinalizers("example.com/keep"))
+        assertThat(reduce(sampleMetadata().withFinalizers("example.com/keep"))
                         .getMetadata()
                         .getFinalizers())
                 .containsExactly("example.com/keep");
-        assertThat(reduced(sampleMetadata().withDeletionTimestamp("2026-01-01T00:00:00Z"))
+        assertThat(reduce(sampleMetadata().withDeletionTimestamp("2026-01-01T00:00:00Z"))
                         .getMetadata()
                         .getDeletionTimestamp())
                 .isEqualTo("2026-01-01T00:00:00Z");
@@ -63,9 +63,9 @@ class ReducedMetadataTest {
                 .addToLabels("app", "cart");
     }
 
-    private static PartialObjectMetadata reduced(ObjectMetaBuilder metadata) {
+    private static PartialObjectMetadata reduce(ObjectMetaBuilder metadata) {
         PartialObjectMetadata object = new PartialObjectMetadata();
         object.setMetadata(metadata.build());
-        return ReducedMetadata.of(object);
+        return ReducedMetadata.reduce(object);
     }
 }

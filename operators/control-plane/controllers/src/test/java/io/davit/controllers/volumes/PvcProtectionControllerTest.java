@@ -39,7 +39,7 @@ class PvcProtectionControllerTest {
 
     /** No other controller runs, so nobody else learns of pods for it. */
     @Test
-    void releasesADeletedPvcAfterItsLastPod(RunningDavit davit) {
+    void removesTheFinalizerOnceNoPodUsesThePvc(RunningDavit davit) {
         KubernetesClient client = davit.client();
         PersistentVolumeClaim claim =
                 (PersistentVolumeClaim) client.resource(CLAIM).create();
@@ -59,7 +59,7 @@ class PvcProtectionControllerTest {
 
     /** As a pod that is deleted in the foreground. */
     @Test
-    void releasesAnEphemeralPvcWhosePodWaitsForIt(RunningDavit davit) {
+    void releasesAnEphemeralPvcWhileAFinalizerKeepsItsDeletedPod(RunningDavit davit) {
         KubernetesClient client = davit.client();
         PersistentVolumeClaim claim =
                 (PersistentVolumeClaim) client.resource(CLAIM.replace("name: data", "name: waiting-data"))

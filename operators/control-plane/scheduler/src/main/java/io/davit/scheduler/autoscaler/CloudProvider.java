@@ -7,5 +7,5 @@ public interface CloudProvider {
     void start(String node);
 
     /** Stops the machine of a node that has left the cluster. */
-    void stop(String node);
+    void stopNode(String node);
 }

@@ -43,9 +43,9 @@ public final class ClusterAutoscaler implements Controller {
 
     private final List<NodeGroup> groups;
     private final CloudProvider cloudProvider;
-    private final ScaleDownTimes times;
+    private final ScaleDownDelays times;
 
-    public ClusterAutoscaler(List<NodeGroup> groups, CloudProvider cloudProvider, ScaleDownTimes times) {
+    public ClusterAutoscaler(List<NodeGroup> groups, CloudProvider cloudProvider, ScaleDownDelays times) {
         this.groups = List.copyOf(groups);
         this.cloudProvider = cloudProvider;
         this.times = times;
@@ -108,7 +108,9 @@ public final class ClusterAutoscaler implements Controller {
                     .filter(node -> !NodeRemoval.isBeingRemoved(node))
                     .toList();
             boolean grows = scaleUp(withUpcomingNodes(remaining), all, names, now);
-            existing.stream().filter(NodeRemoval::isBeingRemoved).forEach(node -> nodeRemoval.proceed(node, all));
+            existing.stream()
+                    .filter(NodeRemoval::isBeingRemoved)
+                    .forEach(node -> nodeRemoval.continueRemoval(node, all));
             if (!grows && lastScaleUpTime.plus(times.delayAfterAdd()).isBefore(now)) {
                 scaleDown(remaining, all, now, remaining.size() < existing.size());
             }
@@ -174,9 +176,9 @@ public final class ClusterAutoscaler implements Controller {
                     groups,
                     listers.disruptionBudgets().all(),
                     new SchedulingSimulation(ready, all, listers, filters));
-            LOG.debug("idle nodes: {}, others: {}", nodes.unneeded().keySet(), nodes.unremovable());
+            LOG.debug("idle nodes: {}, others: {}", nodes.podsByUnneededNode().keySet(), nodes.unremovableReasons());
             Map<String, Instant> since = new HashMap<>();
-            nodes.unneeded().keySet().forEach(name -> since.put(name, unneededSince.getOrDefault(name, now)));
+            nodes.podsByUnneededNode().keySet().forEach(name -> since.put(name, unneededSince.getOrDefault(name, now)));
             unneededSince = since;
             if (busy) {
                 return;
@@ -188,7 +190,7 @@ public final class ClusterAutoscaler implements Controller {
                     })
                     .toList();
             List<Node> empty = removable.stream()
-                    .filter(node -> nodes.unneeded()
+                    .filter(node -> nodes.podsByUnneededNode()
                             .getOrDefault(node.getMetadata().getName(), List.of())
                             .isEmpty())
                     .limit(MAX_SCALE_DOWN_PARALLELISM)

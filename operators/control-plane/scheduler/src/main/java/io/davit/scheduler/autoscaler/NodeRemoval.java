@@ -59,14 +59,14 @@ final class NodeRemoval {
     }
 
     /** Performs the next step of a node's removal. */
-    void proceed(Node node, Collection<Pod> pods) {
+    void continueRemoval(Node node, Collection<Pod> pods) {
         String name = node.getMetadata().getName();
         List<Pod> left = pods.stream()
                 .filter(pod -> name.equals(pod.getSpec().getNodeName()) && !EvictionRules.isDaemonSetOrMirrorPod(pod))
                 .toList();
         if (left.isEmpty()) {
             cluster.api().delete(node);
-            cloudProvider.stop(name);
+            cloudProvider.stopNode(name);
             recordEvent(node, Type.NORMAL, EVENT_REASON, "node removed by cluster autoscaler");
             return;
         }

@@ -70,7 +70,8 @@ record ScaleUp(Optional<Expansion> expansion, List<Pod> triggeringPods, Map<Pod,
             List<Node> spare = group.nodes().stream()
                     .filter(node -> !existing.contains(node.getMetadata().getName()))
                     .toList();
-            option(group, spare, unschedulable, simulation.get(), missing).ifPresent(options::add);
+            computeExpansionOption(group, spare, unschedulable, simulation.get(), missing)
+                    .ifPresent(options::add);
         }
         Optional<Option> best = options.stream()
                 .min(Comparator.comparingDouble(Option::waste)
@@ -86,19 +87,19 @@ record ScaleUp(Optional<Expansion> expansion, List<Pod> triggeringPods, Map<Pod,
         return new ScaleUp(best.map(Option::expansion), triggeringPods, rejected);
     }
 
-    private static String formatReasons(Map<String, Integer> missing) {
-        return missing.entrySet().stream()
+    private static String formatReasons(Map<String, Integer> rejectionCounts) {
+        return rejectionCounts.entrySet().stream()
                 .map(each -> each.getValue() + " " + each.getKey())
                 .collect(Collectors.joining(", "));
     }
 
     /** Returns the expansion that the pods need in this group, or empty if no pod fits its nodes. */
-    private static Optional<Option> option(
+    private static Optional<Option> computeExpansionOption(
             NodeGroup group,
             List<Node> spare,
             List<Pod> unschedulable,
             SchedulingSimulation simulation,
-            Map<Pod, Map<String, Integer>> missing) {
+            Map<Pod, Map<String, Integer>> rejectionCounts) {
         List<Node> added = new ArrayList<>();
         List<Pod> triggeringPods = new ArrayList<>();
         for (Pod pod : unschedulable) {
@@ -119,7 +120,7 @@ record ScaleUp(Optional<Expansion> expansion, List<Pod> triggeringPods, Map<Pod,
                 }
                 simulation.remove(name);
             }
-            Map<String, Integer> counts = missing.computeIfAbsent(pod, unused -> new TreeMap<>());
+            Map<String, Integer> counts = rejectionCounts.computeIfAbsent(pod, unused -> new TreeMap<>());
             reasons.forEach(reason -> counts.merge(reason, 1, Integer::sum));
         }
         if (added.isEmpty()) {
@@ -138,6 +139,6 @@ record ScaleUp(Optional<Expansion> expansion, List<Pod> triggeringPods, Map<Pod,
         long cpu = Math.max(1, node.allocatable(PodRequests.CPU));
         long memory = Math.max(1, node.allocatable(PodRequests.MEMORY));
         // Memory breaks ties in CPU.
-        return (double) node.free(PodRequests.CPU) / cpu + 1e-6 * node.free(PodRequests.MEMORY) / memory;
+        return (double) node.freeAmount(PodRequests.CPU) / cpu + 1e-6 * node.freeAmount(PodRequests.MEMORY) / memory;
     }
 }

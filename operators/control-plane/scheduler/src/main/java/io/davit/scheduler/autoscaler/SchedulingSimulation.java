@@ -44,7 +44,7 @@ final class SchedulingSimulation {
         PodInfo demand = unassignedPodInfo(pod);
         ClusterSnapshot cluster = schedulerCache.snapshot(listers);
         FilterRunner filterRunner = FilterRunner.of(demand, cluster, filters);
-        if (filterRunner.rejection().isPresent()) {
+        if (filterRunner.preFilterRejection().isPresent()) {
             return Optional.empty();
         }
         Optional<String> node = cluster.nodes().stream()
@@ -86,11 +86,11 @@ final class SchedulingSimulation {
         ClusterSnapshot cluster = schedulerCache.snapshot(listers);
         FilterRunner filterRunner = FilterRunner.of(unassignedPodInfo(pod), cluster, filters);
         return filterRunner
-                .rejection()
+                .preFilterRejection()
                 .map(List::of)
                 .orElseGet(() -> cluster.nodes().stream()
                         .filter(each -> each.name().equals(node))
-                        .flatMap(each -> filterRunner.reasons(each).stream())
+                        .flatMap(each -> filterRunner.rejectionReasons(each).stream())
                         .map(Reason::text)
                         .toList());
     }

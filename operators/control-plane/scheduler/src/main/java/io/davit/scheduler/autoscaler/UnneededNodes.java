@@ -24,13 +24,13 @@ import java.util.stream.Collectors;
 /**
  * The scale-down candidates: nodes that are less than half requested and whose pods fit on other nodes.
  *
- * @param unneeded the unneeded nodes, with the pods to reschedule
- * @param unremovable the groups' other nodes, with the reason to keep each
+ * @param podsByUnneededNode the unneeded nodes, with the pods to reschedule
+ * @param unremovableReasons the groups' other nodes, with the reason to keep each
  * @see <a
  *     href="https://github.com/kubernetes/autoscaler/blob/master/cluster-autoscaler/FAQ.md#how-does-scale-down-work">How
  *     scale-down works</a>
  */
-record UnneededNodes(Map<String, List<Pod>> unneeded, Map<String, String> unremovable) {
+record UnneededNodes(Map<String, List<Pod>> podsByUnneededNode, Map<String, String> unremovableReasons) {
 
     static final String SCALE_DOWN_DISABLED_ANNOTATION = "cluster-autoscaler.kubernetes.io/scale-down-disabled";
     private static final double UTILIZATION_THRESHOLD = 0.5;
@@ -47,13 +47,14 @@ record UnneededNodes(Map<String, List<Pod>> unneeded, Map<String, String> unremo
         Map<String, List<Pod>> idle = new LinkedHashMap<>();
         Map<String, String> unremovable = new LinkedHashMap<>();
         Map<String, Integer> sizes = new HashMap<>();
-        nodes.forEach(node -> group(node, groups).ifPresent(group -> sizes.merge(group.name(), 1, Integer::sum)));
+        nodes.forEach(
+                node -> findNodeGroup(node, groups).ifPresent(group -> sizes.merge(group.name(), 1, Integer::sum)));
         Set<String> targets = new HashSet<>();
         Map<String, List<Pod>> moving = pods.stream()
                 .filter(EvictionRules::needsRescheduling)
                 .collect(Collectors.groupingBy(pod -> pod.getSpec().getNodeName()));
         for (Node node : nodes) {
-            NodeGroup group = group(node, groups).orElse(null);
+            NodeGroup group = findNodeGroup(node, groups).orElse(null);
             if (group == null) {
                 continue;
             }
@@ -78,7 +79,7 @@ record UnneededNodes(Map<String, List<Pod>> unneeded, Map<String, String> unremo
         return new UnneededNodes(idle, unremovable);
     }
 
-    private static Optional<NodeGroup> group(Node node, List<NodeGroup> groups) {
+    private static Optional<NodeGroup> findNodeGroup(Node node, List<NodeGroup> groups) {
         return groups.stream()
                 .filter(group -> group.contains(node.getMetadata().getName()))
                 .findFirst();

@@ -78,7 +78,7 @@ public final class Binder {
      */
     public void reportFailure(Pod pod, String reason, String message, String nominated) {
         cluster.events().from(pod.getSpec().getSchedulerName()).warning(pod, "FailedScheduling", message);
-        PodCondition before = PodStatusPatch.condition(pod, POD_SCHEDULED);
+        PodCondition before = PodStatusPatch.findCondition(pod, POD_SCHEDULED);
         if (before == null || !message.equals(before.getMessage()) || !nominated.equals(PodInfo.nominatedNode(pod))) {
             statusPatch.setCondition(pod, POD_SCHEDULED, "False", reason, message, nominated);
         }

@@ -45,7 +45,7 @@ public final class PodStatusPatch {
     }
 
     private ObjectNode withCondition(Pod pod, String type, String value, String reason, String message) {
-        PodCondition before = condition(pod, type);
+        PodCondition before = findCondition(pod, type);
         String since = before != null && value.equals(before.getStatus())
                 ? before.getLastTransitionTime()
                 : cluster.now().truncatedTo(ChronoUnit.SECONDS).toString();
@@ -60,7 +60,7 @@ public final class PodStatusPatch {
         return status;
     }
 
-    static @Nullable PodCondition condition(Pod pod, String type) {
+    static @Nullable PodCondition findCondition(Pod pod, String type) {
         return pod.getStatus() == null
                 ? null
                 : pod.getStatus().getConditions().stream()

@@ -21,8 +21,8 @@ public final class VictimEvictor {
         this.statusPatch = statusPatch;
     }
 
-    public void evict(List<PodInfo> victims, Pod by, String node) {
-        String scheduler = by.getSpec().getSchedulerName();
+    public void evict(List<PodInfo> victims, Pod preemptor, String node) {
+        String scheduler = preemptor.getSpec().getSchedulerName();
         for (PodInfo victim : victims) {
             if (!victim.isLeaving()) {
                 evict(victim.pod(), scheduler);
@@ -32,7 +32,7 @@ public final class VictimEvictor {
                                 victim.pod(),
                                 "Preempted",
                                 "Preempted by pod %s on node %s"
-                                        .formatted(by.getMetadata().getUid(), node));
+                                        .formatted(preemptor.getMetadata().getUid(), node));
             }
         }
     }

@@ -36,7 +36,7 @@ public final class NodeInfo {
         this.taints =
                 node.getSpec() == null ? List.of() : List.copyOf(node.getSpec().getTaints());
         this.allocatable = new ResourceAmounts()
-                .add(PodRequests.amounts(
+                .add(PodRequests.toAmounts(
                         node.getStatus() == null ? null : node.getStatus().getAllocatable()));
         this.unschedulable =
                 node.getSpec() != null && Boolean.TRUE.equals(node.getSpec().getUnschedulable());
@@ -45,8 +45,8 @@ public final class NodeInfo {
         this.nominatedPods = new LinkedHashMap<>();
         this.requested = new ResourceAmounts();
         this.nonZeroRequested = new ResourceAmounts();
-        this.freePodSlots = allocatable.of(ResourceAmounts.PODS);
-        pods.forEach(this::add);
+        this.freePodSlots = allocatable.get(ResourceAmounts.PODS);
+        pods.forEach(this::addPod);
     }
 
     private NodeInfo(NodeInfo other) {
@@ -126,32 +126,32 @@ public final class NodeInfo {
     }
 
     public long allocatable(String resource) {
-        return allocatable.of(resource);
+        return allocatable.get(resource);
     }
 
     public long requested(String resource) {
-        return requested.of(resource);
+        return requested.get(resource);
     }
 
     /** Returns the unrequested amount of a resource. */
-    public long free(String resource) {
+    public long freeAmount(String resource) {
         return allocatable(resource) - requested(resource);
     }
 
     /** Returns the requested amount for scoring, where containers without requests count with a default. */
     public long nonZeroRequested(String resource) {
-        return nonZeroRequested.of(resource);
+        return nonZeroRequested.get(resource);
     }
 
-    public void add(PodInfo pod) {
-        remove(pod.uid());
+    public void addPod(PodInfo pod) {
+        removePod(pod.uid());
         pods.put(pod.uid(), pod);
         freePodSlots--;
         requested.add(pod.requests());
         nonZeroRequested.add(pod.weights());
     }
 
-    public void remove(String uid) {
+    public void removePod(String uid) {
         PodInfo removed = pods.remove(uid);
         if (removed != null) {
             freePodSlots++;

@@ -24,7 +24,7 @@ public final class PodIndex {
 
     private final Map<String, Map<String, AssignedPod>> byLabel = new HashMap<>();
     private final Map<String, Map<String, AssignedPod>> byAffinityLabel = new HashMap<>();
-    private final Map<String, AssignedPod> all = new HashMap<>();
+    private final Map<String, AssignedPod> allPods = new HashMap<>();
 
     /** By controller UID, then by node name. */
     private final Map<String, Map<String, Siblings>> byController = new HashMap<>();
@@ -52,43 +52,43 @@ public final class PodIndex {
 
     void add(NodeInfo node, PodInfo pod) {
         AssignedPod located = new AssignedPod(node, pod);
-        AssignedPod before = all.put(pod.uid(), located);
+        AssignedPod before = allPods.put(pod.uid(), located);
         if (before != null) {
             adjustSiblingCount(before, -1);
         }
         adjustSiblingCount(located, 1);
-        pod.labels().forEach((key, value) -> put(byLabel, label(key, value), located));
+        pod.labels().forEach((key, value) -> put(byLabel, indexKey(key, value), located));
         affinityLabels(pod).forEach(label -> put(byAffinityLabel, label, located));
     }
 
     void remove(PodInfo pod) {
-        AssignedPod before = all.remove(pod.uid());
+        AssignedPod before = allPods.remove(pod.uid());
         if (before != null) {
             adjustSiblingCount(before, -1);
         }
-        pod.labels().forEach((key, value) -> removeFromIndex(byLabel, label(key, value), pod));
+        pod.labels().forEach((key, value) -> removeFromIndex(byLabel, indexKey(key, value), pod));
         affinityLabels(pod).forEach(label -> removeFromIndex(byAffinityLabel, label, pod));
     }
 
     /** Returns the pods that the selector may match. */
     public Collection<AssignedPod> candidates(@Nullable LabelSelector selector) {
-        String label = label(selector);
+        String label = indexKey(selector);
         return label.equals(WILDCARD_KEY)
-                ? all.values()
+                ? allPods.values()
                 : byLabel.getOrDefault(label, Map.of()).values();
     }
 
-    private void adjustSiblingCount(AssignedPod located, int difference) {
-        PodInfo pod = located.pod();
+    private void adjustSiblingCount(AssignedPod assignedPod, int difference) {
+        PodInfo pod = assignedPod.pod();
         if (pod.controller().isEmpty() || pod.isLeaving()) {
             return;
         }
         Map<String, Siblings> nodes = byController.computeIfAbsent(pod.controller(), unused -> new HashMap<>());
-        String name = located.node().name();
+        String name = assignedPod.node().name();
         Siblings before = nodes.get(name);
         int count = (before == null ? 0 : before.count()) + difference;
         if (count > 0) {
-            nodes.put(name, new Siblings(located.node(), count));
+            nodes.put(name, new Siblings(assignedPod.node(), count));
         } else {
             nodes.remove(name);
         }
@@ -119,7 +119,8 @@ public final class PodIndex {
             return List.of();
         }
         Map<String, AssignedPod> found = new LinkedHashMap<>(byAffinityLabel.getOrDefault(WILDCARD_KEY, Map.of()));
-        pod.labels().forEach((key, value) -> found.putAll(byAffinityLabel.getOrDefault(label(key, value), Map.of())));
+        pod.labels()
+                .forEach((key, value) -> found.putAll(byAffinityLabel.getOrDefault(indexKey(key, value), Map.of())));
         return found.values();
     }
 
@@ -132,26 +133,26 @@ public final class PodIndex {
         Set<String> labels = new HashSet<>();
         Stream.of(terms.affinity(), terms.antiAffinity(), terms.preferredTerms())
                 .flatMap(List::stream)
-                .forEach(term -> labels.add(label(term.getLabelSelector())));
+                .forEach(term -> labels.add(indexKey(term.getLabelSelector())));
         return labels;
     }
 
-    private static String label(@Nullable LabelSelector selector) {
+    private static String indexKey(@Nullable LabelSelector selector) {
         Map<String, String> labels = selector == null ? null : selector.getMatchLabels();
         if (labels == null || labels.isEmpty()) {
             return WILDCARD_KEY;
         }
         Map.Entry<String, String> first = labels.entrySet().iterator().next();
-        return label(first.getKey(), first.getValue());
+        return indexKey(first.getKey(), first.getValue());
     }
 
-    private static String label(String key, String value) {
+    private static String indexKey(String key, String value) {
         return key + "=" + value;
     }
 
-    private static void put(Map<String, Map<String, AssignedPod>> index, String label, AssignedPod located) {
+    private static void put(Map<String, Map<String, AssignedPod>> index, String label, AssignedPod assignedPod) {
         index.computeIfAbsent(label, unused -> new LinkedHashMap<>())
-                .put(located.pod().uid(), located);
+                .put(assignedPod.pod().uid(), assignedPod);
     }
 
     private static void removeFromIndex(Map<String, Map<String, AssignedPod>> index, String label, PodInfo pod) {

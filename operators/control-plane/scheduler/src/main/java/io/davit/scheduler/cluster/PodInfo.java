@@ -39,8 +39,8 @@ public record PodInfo(
         PodSpec spec = pod.getSpec();
         return new PodInfo(
                 pod,
-                new LinkedHashMap<>(PodRequests.of(spec, Map.of())),
-                new LinkedHashMap<>(PodRequests.of(spec, DEFAULT_REQUESTS)),
+                new LinkedHashMap<>(PodRequests.compute(spec, Map.of())),
+                new LinkedHashMap<>(PodRequests.compute(spec, DEFAULT_REQUESTS)),
                 HostPort.of(spec),
                 AffinityTerms.of(spec),
                 PvcReference.of(pod),

@@ -14,14 +14,14 @@ final class ResourceAmounts {
     private long cpu;
     private long memory;
     private long pods;
-    private final Map<String, Long> scalars = new HashMap<>();
+    private final Map<String, Long> scalarResources = new HashMap<>();
 
-    long of(String resource) {
+    long get(String resource) {
         return switch (resource) {
             case PodRequests.CPU -> cpu;
             case PodRequests.MEMORY -> memory;
             case PODS -> pods;
-            default -> scalars.getOrDefault(resource, 0L);
+            default -> scalarResources.getOrDefault(resource, 0L);
         };
     }
 
@@ -35,7 +35,7 @@ final class ResourceAmounts {
     }
 
     ResourceAmounts copy() {
-        ResourceAmounts copy = new ResourceAmounts().add(scalars);
+        ResourceAmounts copy = new ResourceAmounts().add(scalarResources);
         copy.cpu = cpu;
         copy.memory = memory;
         copy.pods = pods;
@@ -47,7 +47,7 @@ final class ResourceAmounts {
             case PodRequests.CPU -> cpu += by;
             case PodRequests.MEMORY -> memory += by;
             case PODS -> pods += by;
-            default -> scalars.merge(resource, by, Long::sum);
+            default -> scalarResources.merge(resource, by, Long::sum);
         }
     }
 }

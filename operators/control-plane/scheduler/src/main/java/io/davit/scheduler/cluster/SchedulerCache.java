@@ -77,7 +77,7 @@ public final class SchedulerCache {
             removeNomination(uid);
             assign(PodInfo.of(pod), pod.getSpec().getNodeName());
         } else if (isTerminal(pod)) {
-            remove(uid);
+            removePod(uid);
         } else if (!assignedPods.containsKey(uid)) { // otherwise it is already assumed on a node
             PodInfo demand = PodInfo.of(pod);
             removeNomination(uid);
@@ -98,7 +98,7 @@ public final class SchedulerCache {
         assignedPods.put(pod.uid(), new Assignment(node, pod));
         @Nullable NodeInfo state = nodes.get(node);
         if (state != null) {
-            state.add(pod);
+            state.addPod(pod);
             index.add(state, pod);
         }
     }
@@ -113,7 +113,7 @@ public final class SchedulerCache {
         }
     }
 
-    public void remove(String uid) {
+    public void removePod(String uid) {
         unassign(uid);
         removeNomination(uid);
     }
@@ -122,7 +122,7 @@ public final class SchedulerCache {
     public void unassign(String uid) {
         Assignment removed = assignedPods.remove(uid);
         if (removed != null && nodes.containsKey(removed.node())) {
-            nodes.get(removed.node()).remove(uid);
+            nodes.get(removed.node()).removePod(uid);
             index.remove(removed.pod());
         }
     }

@@ -21,10 +21,10 @@ public final class Topology {
     public Set<String> domains(String key, List<String> labels) {
         List<String> request = new ArrayList<>(labels);
         request.addFirst(key);
-        return domains.computeIfAbsent(request, unused -> find(key, labels));
+        return domains.computeIfAbsent(request, unused -> computeDomains(key, labels));
     }
 
-    private Set<String> find(String key, List<String> labels) {
+    private Set<String> computeDomains(String key, List<String> labels) {
         Set<String> found = new HashSet<>();
         for (NodeInfo node : nodes) {
             String value = node.label(key);

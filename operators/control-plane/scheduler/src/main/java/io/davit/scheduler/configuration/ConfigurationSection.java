@@ -19,7 +19,7 @@ record ConfigurationSection(String path, JsonNode node) {
         }
     }
 
-    ConfigurationException invalid(String field, String description) {
+    ConfigurationException invalidFieldError(String field, String description) {
         return new ConfigurationException(pathOf(field) + " " + description);
     }
 
@@ -36,7 +36,7 @@ record ConfigurationSection(String path, JsonNode node) {
         Set<String> names = new TreeSet<>(Set.of(allowed));
         node.fieldNames().forEachRemaining(name -> {
             if (!names.contains(name)) {
-                throw invalid(name, "is not supported; supported fields: " + String.join(", ", names));
+                throw invalidFieldError(name, "is not supported; supported fields: " + String.join(", ", names));
             }
         });
         return this;
@@ -49,7 +49,7 @@ record ConfigurationSection(String path, JsonNode node) {
     List<ConfigurationSection> sections(String field) {
         JsonNode list = node.path(field);
         if (!list.isArray() && has(field)) {
-            throw invalid(field, "must be a list");
+            throw invalidFieldError(field, "must be a list");
         }
         List<ConfigurationSection> parts = new ArrayList<>();
         for (JsonNode each : list) {
@@ -58,37 +58,37 @@ record ConfigurationSection(String path, JsonNode node) {
         return parts;
     }
 
-    String text(String field, String defaultValue) {
+    String getString(String field, String defaultValue) {
         JsonNode value = node.path(field);
         if (has(field) && !value.isTextual()) {
-            throw invalid(field, "must be a string, not " + value);
+            throw invalidFieldError(field, "must be a string, not " + value);
         }
         return value.asText(defaultValue);
     }
 
-    String requiredText(String field) {
-        String value = text(field, "");
+    String getRequiredString(String field) {
+        String value = getString(field, "");
         if (value.isEmpty()) {
-            throw invalid(field, "is missing");
+            throw invalidFieldError(field, "is missing");
         }
         return value;
     }
 
-    int number(String field, int defaultValue, int min, int max) {
+    int getInt(String field, int defaultValue, int min, int max) {
         JsonNode value = node.path(field);
         if (!has(field)) {
             return defaultValue;
         }
         if (!value.canConvertToInt() || !value.isIntegralNumber() || value.intValue() < min || value.intValue() > max) {
-            throw invalid(field, "must be an integer from %d to %d, not %s".formatted(min, max, value));
+            throw invalidFieldError(field, "must be an integer from %d to %d, not %s".formatted(min, max, value));
         }
         return value.intValue();
     }
 
-    boolean flag(String field) {
+    boolean getBoolean(String field) {
         JsonNode value = node.path(field);
         if (has(field) && !value.isBoolean()) {
-            throw invalid(field, "must be true or false, not " + value);
+            throw invalidFieldError(field, "must be true or false, not " + value);
         }
         return value.asBoolean(false);
     }

@@ -47,22 +47,22 @@ public record ExtenderSettings(
         managed.forEach(each -> each.allowOnly("name", "ignoredByScheduler"));
         return new ExtenderSettings(
                 parseUrlPrefix(section),
-                section.text("filterVerb", ""),
-                section.text("prioritizeVerb", ""),
-                section.text("bindVerb", ""),
-                section.number("weight", 1, 1, 1_000_000),
+                section.getString("filterVerb", ""),
+                section.getString("prioritizeVerb", ""),
+                section.getString("bindVerb", ""),
+                section.getInt("weight", 1, 1, 1_000_000),
                 parseTimeout(section),
-                section.flag("nodeCacheCapable"),
-                section.flag("ignorable"),
-                managed.stream().map(each -> each.requiredText("name")).collect(Collectors.toUnmodifiableSet()),
+                section.getBoolean("nodeCacheCapable"),
+                section.getBoolean("ignorable"),
+                managed.stream().map(each -> each.getRequiredString("name")).collect(Collectors.toUnmodifiableSet()),
                 managed.stream()
-                        .filter(each -> each.flag("ignoredByScheduler"))
-                        .map(each -> each.requiredText("name"))
+                        .filter(each -> each.getBoolean("ignoredByScheduler"))
+                        .map(each -> each.getRequiredString("name"))
                         .collect(Collectors.toUnmodifiableSet()));
     }
 
     private static URI parseUrlPrefix(ConfigurationSection section) {
-        String prefix = section.requiredText("urlPrefix");
+        String prefix = section.getRequiredString("urlPrefix");
         try {
             URI address = URI.create(prefix.endsWith("/") ? prefix : prefix + "/");
             if (Set.of("http", "https").contains(String.valueOf(address.getScheme())) && address.getHost() != null) {
@@ -71,14 +71,15 @@ public record ExtenderSettings(
         } catch (IllegalArgumentException e) {
             // reported below
         }
-        throw section.invalid("urlPrefix", "must be a URL such as http://127.0.0.1:8888/scheduler, not " + prefix);
+        throw section.invalidFieldError(
+                "urlPrefix", "must be a URL such as http://127.0.0.1:8888/scheduler, not " + prefix);
     }
 
     private static Duration parseTimeout(ConfigurationSection section) {
-        String text = section.text("httpTimeout", "5s");
+        String text = section.getString("httpTimeout", "5s");
         Matcher time = DURATION_PATTERN.matcher(text);
         if (!time.matches()) {
-            throw section.invalid("httpTimeout", "must be a duration such as 500ms or 5s, not " + text);
+            throw section.invalidFieldError("httpTimeout", "must be a duration such as 500ms or 5s, not " + text);
         }
         long number = Long.parseLong(time.group(1));
         return switch (time.group(2)) {

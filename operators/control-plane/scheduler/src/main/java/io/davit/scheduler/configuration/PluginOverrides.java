@@ -43,18 +43,18 @@ public record PluginOverrides(
             return new ExtensionPoint(
                     section.sections("enabled").stream()
                             .map(each -> new PluginEntry(
-                                    name(each.allowOnly("name", "weight")), each.number("weight", 0, 0, MAX_WEIGHT)))
+                                    name(each.allowOnly("name", "weight")), each.getInt("weight", 0, 0, MAX_WEIGHT)))
                             .toList(),
                     Set.copyOf(section.sections("disabled").stream()
-                            .map(each -> WILDCARD.equals(each.text("name", "")) ? WILDCARD : name(each))
+                            .map(each -> WILDCARD.equals(each.getString("name", "")) ? WILDCARD : name(each))
                             .distinct()
                             .toList()));
         }
 
         private static String name(ConfigurationSection plugin) {
-            String name = plugin.requiredText("name");
+            String name = plugin.getRequiredString("name");
             if (!KNOWN_PLUGINS.contains(name)) {
-                throw plugin.invalid(
+                throw plugin.invalidFieldError(
                         "name",
                         "\"%s\" is not a configurable plugin; supported plugins: %s"
                                 .formatted(

@@ -27,8 +27,10 @@ public record ProfileSettings(
     static ProfileSettings of(ConfigurationSection profile, int percentage, boolean single) {
         profile.allowOnly("schedulerName", "percentageOfNodesToScore", "plugins", "pluginConfig");
         return new ProfileSettings(
-                single ? profile.text("schedulerName", "default-scheduler") : profile.requiredText("schedulerName"),
-                profile.number("percentageOfNodesToScore", percentage, 0, 100),
+                single
+                        ? profile.getString("schedulerName", "default-scheduler")
+                        : profile.getRequiredString("schedulerName"),
+                profile.getInt("percentageOfNodesToScore", percentage, 0, 100),
                 PluginOverrides.of(profile.section("plugins")),
                 parseScoringStrategy(profile.sections("pluginConfig")));
     }
@@ -36,8 +38,8 @@ public record ProfileSettings(
     private static ScoringStrategy parseScoringStrategy(List<ConfigurationSection> configurations) {
         ScoringStrategy scoringStrategy = ScoringStrategy.DEFAULT;
         for (ConfigurationSection each : configurations) {
-            if (!each.allowOnly("name", "args").requiredText("name").equals(NODE_RESOURCES_FIT)) {
-                throw each.invalid(
+            if (!each.allowOnly("name", "args").getRequiredString("name").equals(NODE_RESOURCES_FIT)) {
+                throw each.invalidFieldError(
                         "name", "must be " + NODE_RESOURCES_FIT + ": arguments of other plugins are not supported");
             }
             scoringStrategy = parseScoringStrategy(each.section("args")
@@ -49,14 +51,14 @@ public record ProfileSettings(
     }
 
     private static ScoringStrategy parseScoringStrategy(ConfigurationSection strategy) {
-        String type = strategy.text("type", "LeastAllocated");
+        String type = strategy.getString("type", "LeastAllocated");
         if (!type.equals("LeastAllocated") && !type.equals("MostAllocated")) {
-            throw strategy.invalid("type", "must be LeastAllocated or MostAllocated, not " + type);
+            throw strategy.invalidFieldError("type", "must be LeastAllocated or MostAllocated, not " + type);
         }
         Map<String, Integer> weights = new LinkedHashMap<>();
         strategy.sections("resources")
                 .forEach(each -> weights.put(
-                        each.allowOnly("name", "weight").requiredText("name"), each.number("weight", 1, 1, 100)));
+                        each.allowOnly("name", "weight").getRequiredString("name"), each.getInt("weight", 1, 1, 100)));
         return new ScoringStrategy(
                 type.equals("MostAllocated"), weights.isEmpty() ? ScoringStrategy.DEFAULT.weights() : weights);
     }

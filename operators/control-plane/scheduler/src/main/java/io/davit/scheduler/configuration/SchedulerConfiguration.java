@@ -45,7 +45,8 @@ public record SchedulerConfiguration(
 
     private static SchedulerConfiguration of(JsonNode content) {
         ConfigurationSection file = new ConfigurationSection("", content);
-        if (!file.text("kind", "").equals(KIND) || !file.text("apiVersion", "").equals(API_VERSION)) {
+        if (!file.getString("kind", "").equals(KIND)
+                || !file.getString("apiVersion", "").equals(API_VERSION)) {
             throw new ConfigurationException(
                     "the file must begin with apiVersion: " + API_VERSION + " and kind: " + KIND);
         }
@@ -64,11 +65,11 @@ public record SchedulerConfiguration(
                 "enableProfiling",
                 "leaderElection",
                 "parallelism");
-        int percentage = file.number("percentageOfNodesToScore", 0, 0, 100);
-        int first = file.number("podInitialBackoffSeconds", 1, 1, SECONDS_PER_HOUR);
+        int percentage = file.getInt("percentageOfNodesToScore", 0, 0, 100);
+        int first = file.getInt("podInitialBackoffSeconds", 1, 1, SECONDS_PER_HOUR);
         return new SchedulerConfiguration(
                 Duration.ofSeconds(first),
-                Duration.ofSeconds(file.number("podMaxBackoffSeconds", Math.max(10, first), first, SECONDS_PER_HOUR)),
+                Duration.ofSeconds(file.getInt("podMaxBackoffSeconds", Math.max(10, first), first, SECONDS_PER_HOUR)),
                 parseProfiles(file, percentage),
                 file.sections("extenders").stream().map(ExtenderSettings::of).toList());
     }
@@ -84,7 +85,7 @@ public record SchedulerConfiguration(
     private static List<ProfileSettings> parseProfiles(ConfigurationSection file, int percentage) {
         List<ConfigurationSection> parts = file.sections("profiles");
         if (parts.isEmpty()) {
-            throw file.invalid(
+            throw file.invalidFieldError(
                     "profiles", "is required: define at least one profile, such as profiles: [{schedulerName: mine}]");
         }
         List<ProfileSettings> profiles = parts.stream()
@@ -94,7 +95,7 @@ public record SchedulerConfiguration(
         for (int i = 0; i < profiles.size(); i++) {
             if (!names.add(profiles.get(i).schedulerName())) {
                 throw parts.get(i)
-                        .invalid(
+                        .invalidFieldError(
                                 "schedulerName",
                                 "is already used by another profile: "
                                         + profiles.get(i).schedulerName());

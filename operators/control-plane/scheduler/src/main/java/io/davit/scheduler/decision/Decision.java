@@ -40,9 +40,9 @@ public sealed interface Decision {
             return new Unschedulable("no nodes available to schedule pods");
         }
         FilterRunner filterRunner = FilterRunner.of(pod, cluster, profile.filters());
-        String rejection = filterRunner.rejection().orElse("");
+        String rejection = filterRunner.preFilterRejection().orElse("");
         if (!rejection.isEmpty()) {
-            return new Unschedulable(UnschedulableMessage.ofPod(rejection, nodes.size()));
+            return new Unschedulable(UnschedulableMessage.forRejectedPod(rejection, nodes.size()));
         }
         FilterResult result;
         try {
@@ -50,16 +50,16 @@ public sealed interface Decision {
         } catch (SchedulingException e) {
             return new Failed(String.valueOf(e.getMessage()));
         }
-        return switch (result.feasible().size()) {
+        return switch (result.feasibleNodes().size()) {
             case 0 ->
                 profile.preemptionEnabled()
-                        ? new Preemption(pod, cluster, filterRunner).preempt(result.rejected(), schedulerRandom)
-                        : new Unschedulable(
-                                UnschedulableMessage.summarize(result.rejected().values()));
-            case 1 -> new Chosen(result.feasible().getFirst().name());
+                        ? new Preemption(pod, cluster, filterRunner).preempt(result.rejectedNodes(), schedulerRandom)
+                        : new Unschedulable(UnschedulableMessage.summarize(
+                                result.rejectedNodes().values()));
+            case 1 -> new Chosen(result.feasibleNodes().getFirst().name());
             default ->
                 new Chosen(schedulerRandom
-                        .oneOf(highestScoringNodes(pod, result.feasible(), cluster, profile))
+                        .pickOne(highestScoringNodes(pod, result.feasibleNodes(), cluster, profile))
                         .name());
         };
     }
@@ -67,8 +67,8 @@ public sealed interface Decision {
     private static List<NodeInfo> highestScoringNodes(
             PodInfo pod, List<NodeInfo> nodes, ClusterSnapshot cluster, Profile profile) {
         long[] totals = new long[nodes.size()];
-        for (ScorePlugin.WeightedPlugin each : profile.scores()) {
-            long[] scores = each.score().of(pod, nodes, cluster);
+        for (ScorePlugin.WeightedPlugin each : profile.scorePlugins()) {
+            long[] scores = each.score().scoreNodes(pod, nodes, cluster);
             for (int i = 0; i < totals.length; i++) {
                 totals[i] += each.weight() * scores[i];
             }

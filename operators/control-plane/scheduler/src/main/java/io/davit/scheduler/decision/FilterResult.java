@@ -14,10 +14,10 @@ import java.util.Map;
 /**
  * The result of filtering nodes for a pod.
  *
- * @param feasible the feasible nodes, up to the number to score
- * @param rejected all nodes with their reasons, if none is feasible
+ * @param feasibleNodes the feasible nodes, up to the number to score
+ * @param rejectedNodes all nodes with their reasons, if none is feasible
  */
-record FilterResult(List<NodeInfo> feasible, Map<NodeInfo, List<Reason>> rejected) {
+record FilterResult(List<NodeInfo> feasibleNodes, Map<NodeInfo, List<Reason>> rejectedNodes) {
 
     static FilterResult of(
             PodInfo pod,
@@ -40,14 +40,14 @@ record FilterResult(List<NodeInfo> feasible, Map<NodeInfo, List<Reason>> rejecte
         int seen = 0;
         while (seen < nodes.size() && feasible.size() < nodesToFind) {
             NodeInfo node = nodes.get((start + seen++) % nodes.size());
-            List<Reason> reasons = filterRunner.reasons(node);
+            List<Reason> reasons = filterRunner.rejectionReasons(node);
             if (reasons.isEmpty()) {
                 feasible.add(node);
             } else {
                 rejected.put(node, reasons);
             }
         }
-        schedulerRandom.recordEvaluated(seen);
+        schedulerRandom.recordEvaluatedNodes(seen);
         for (Extender extender : profile.extenders()) {
             feasible = extender.filter(pod, feasible, rejected);
         }

@@ -73,7 +73,7 @@ final class Preemption {
     }
 
     private String formatMessage(Map<NodeInfo, List<Reason>> rejected, String preemption) {
-        return UnschedulableMessage.of(rejected.values(), resourceClaimsMessage, preemption);
+        return UnschedulableMessage.forRejectedNodes(rejected.values(), resourceClaimsMessage, preemption);
     }
 
     /** Attempts preemption for an unschedulable pod. */
@@ -131,8 +131,8 @@ final class Preemption {
             return NO_VICTIMS;
         }
         NodeInfo trial = node.copy();
-        lower.forEach(other -> trial.remove(other.uid()));
-        List<Reason> reasons = filterRunner.reasons(trial);
+        lower.forEach(other -> trial.removePod(other.uid()));
+        List<Reason> reasons = filterRunner.rejectionReasons(trial);
         if (!reasons.isEmpty()) {
             return reasons;
         }
@@ -141,24 +141,24 @@ final class Preemption {
                 .collect(Collectors.toSet());
         List<PodInfo> victims = new ArrayList<>(lower.stream()
                 .filter(other -> budgeted.contains(other.uid()))
-                .filter(other -> !reprieve(trial, other))
+                .filter(other -> !reprievePod(trial, other))
                 .toList());
         int violations = victims.size();
         lower.stream()
                 .filter(other -> !budgeted.contains(other.uid()))
-                .filter(other -> !reprieve(trial, other))
+                .filter(other -> !reprievePod(trial, other))
                 .forEach(victims::add);
         candidates.add(new Candidate(node, List.copyOf(victims), violations));
         return List.of();
     }
 
     /** Reprieves a victim if both it and the preemptor fit. */
-    private boolean reprieve(NodeInfo trial, PodInfo other) {
-        trial.add(other);
+    private boolean reprievePod(NodeInfo trial, PodInfo other) {
+        trial.addPod(other);
         if (filterRunner.isFeasible(trial)) {
             return true;
         }
-        trial.remove(other.uid());
+        trial.removePod(other.uid());
         return false;
     }
 }

@@ -18,8 +18,8 @@ public final class SchedulerRandom {
     }
 
     /** Picks one of several equally good candidates. */
-    <T> T oneOf(List<T> equal) {
-        return equal.get(equal.size() == 1 ? 0 : random.nextInt(equal.size()));
+    <T> T pickOne(List<T> candidates) {
+        return candidates.get(candidates.size() == 1 ? 0 : random.nextInt(candidates.size()));
     }
 
     /** Returns the nodes, starting at a random offset. */
@@ -34,7 +34,7 @@ public final class SchedulerRandom {
         return start % nodes;
     }
 
-    void recordEvaluated(int nodes) {
+    void recordEvaluatedNodes(int nodes) {
         start = (start + nodes) & Integer.MAX_VALUE;
     }
 }

@@ -52,7 +52,7 @@ public final class SchedulingDryRun {
                 yield Optional.of(node);
             }
             case Decision.Preempting preempting -> {
-                preempting.victims().forEach(victim -> schedulerCache.remove(victim.uid()));
+                preempting.victims().forEach(victim -> schedulerCache.removePod(victim.uid()));
                 schedulerCache.assign(demand, preempting.node());
                 yield Optional.of(preempting.node());
             }
@@ -69,6 +69,6 @@ public final class SchedulingDryRun {
 
     /** Removes a pod from its node. */
     public void remove(Pod pod) {
-        schedulerCache.remove(pod.getMetadata().getUid());
+        schedulerCache.removePod(pod.getMetadata().getUid());
     }
 }

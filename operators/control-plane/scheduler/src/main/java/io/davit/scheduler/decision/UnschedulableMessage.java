@@ -18,12 +18,12 @@ final class UnschedulableMessage {
      * @param claims the part about the pod's ResourceClaims
      * @param preemption why preemption does not help
      */
-    static String of(Collection<List<Reason>> rejected, String claims, String preemption) {
+    static String forRejectedNodes(Collection<List<Reason>> rejected, String claims, String preemption) {
         return "%s %s, preemption: %s".formatted(summarize(rejected), claims, preemption);
     }
 
     /** Returns the message for a pod that was rejected before any node was checked, with kube-scheduler's suffix. */
-    static String ofPod(String rejection, int nodes) {
+    static String forRejectedPod(String rejection, int nodes) {
         return "0/%d nodes are available: %s. not found".formatted(nodes, rejection);
     }
 

@@ -100,18 +100,18 @@ public final class SchedulingExplanation {
      *
      * @param configuration the scheduler's configuration; its first profile is used if none matches the pod
      */
-    public static Optional<String> of(
+    public static Optional<String> explain(
             String namespace, String name, SchedulerConfiguration configuration, Server server) {
         Source source = new Lists(server);
         return source.list(Pod.class).stream()
                 .filter(pod -> Key.of(pod).equals(new Key(namespace, name)))
                 .findFirst()
-                .map(pod -> of(pod, configuration, source));
+                .map(pod -> explain(pod, configuration, source));
     }
 
-    static String of(Pod pod, SchedulerConfiguration configuration, Source source) {
+    static String explain(Pod pod, SchedulerConfiguration configuration, Source source) {
         List<Profile> profiles = Profile.of(configuration);
-        return of(
+        return explain(
                 pod,
                 profiles.stream()
                         .filter(each ->
@@ -121,11 +121,11 @@ public final class SchedulingExplanation {
                 source);
     }
 
-    private static String of(Pod pod, Profile profile, Source source) {
+    private static String explain(Pod pod, Profile profile, Source source) {
         SchedulerCache schedulerCache = new SchedulerCache();
         source.list(Node.class).forEach(schedulerCache::put);
         source.list(Pod.class).forEach(schedulerCache::put);
-        schedulerCache.remove(pod.getMetadata().getUid());
+        schedulerCache.removePod(pod.getMetadata().getUid());
         ClusterSnapshot cluster = schedulerCache.snapshot(Listers.from(new Listers.Source() {
             @Override
             public <T extends HasMetadata> ObjectLister<T> lister(Class<T> kind) {
@@ -138,7 +138,7 @@ public final class SchedulingExplanation {
     private String render() {
         List<NodeInfo> fitting = new ArrayList<>();
         Map<NodeInfo, Map<String, List<Reason>>> rejected = new LinkedHashMap<>();
-        String rejection = filterRunner.rejection().orElse("");
+        String rejection = filterRunner.preFilterRejection().orElse("");
         for (NodeInfo node : cluster.nodes()) {
             Map<String, List<Reason>> reasons = filterRunner.reasonsByPlugin(node);
             if (reasons.isEmpty()) {
@@ -158,7 +158,7 @@ public final class SchedulingExplanation {
                     .toString();
         }
         if (!fitting.isEmpty()) {
-            text.append('\n').append(new ScoreTable(podInfo, fitting, cluster, profile.scores()));
+            text.append('\n').append(new ScoreTable(podInfo, fitting, cluster, profile.scorePlugins()));
         } else {
             text.append(describePreemption());
         }
@@ -195,7 +195,7 @@ public final class SchedulingExplanation {
             String name = node.name();
             for (Map.Entry<String, List<Reason>> each : reasons.entrySet()) {
                 for (Reason reason : each.getValue()) {
-                    table.add(List.of(name, each.getKey(), withAmounts(reason, node)));
+                    table.add(List.of(name, each.getKey(), describeWithAmounts(reason, node)));
                     name = "";
                 }
             }
@@ -204,7 +204,7 @@ public final class SchedulingExplanation {
     }
 
     /** Adds the amounts to a lack of resources, which kube-scheduler's message omits. */
-    private String withAmounts(Reason reason, NodeInfo node) {
+    private String describeWithAmounts(Reason reason, NodeInfo node) {
         for (Map.Entry<String, Long> request : podInfo.requests().entrySet()) {
             String resource = request.getKey();
             if (reason.text().equals(NodeFilters.insufficientMessage(resource))) {
@@ -212,7 +212,7 @@ public final class SchedulingExplanation {
                         .formatted(
                                 reason.text(),
                                 formatAmount(resource, request.getValue(), Math::ceilDiv),
-                                formatAmount(resource, Math.max(0, node.free(resource)), Math::floorDiv),
+                                formatAmount(resource, Math.max(0, node.freeAmount(resource)), Math::floorDiv),
                                 formatAmount(resource, node.allocatable(resource), Math::floorDiv));
             }
         }

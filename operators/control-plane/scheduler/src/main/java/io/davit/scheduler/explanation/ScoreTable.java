@@ -32,11 +32,11 @@ final class ScoreTable {
     ScoreTable(PodInfo pod, List<NodeInfo> nodes, ClusterSnapshot cluster, List<ScorePlugin.WeightedPlugin> plugins) {
         this.nodes = nodes;
         this.columns = plugins.stream()
-                .map(each -> new Column(each, each.score().of(pod, nodes, cluster)))
+                .map(each -> new Column(each, each.score().scoreNodes(pod, nodes, cluster)))
                 .toList();
     }
 
-    private long total(int node) {
+    private long totalScore(int node) {
         return columns.stream()
                 .mapToLong(each -> each.plugin().weight() * each.scores()[node])
                 .sum();
@@ -53,9 +53,10 @@ final class ScoreTable {
         table.add(header);
         IntStream.range(0, nodes.size())
                 .boxed()
-                .sorted(Comparator.comparing((Integer node) -> total(node)).reversed())
+                .sorted(Comparator.comparing((Integer node) -> totalScore(node)).reversed())
                 .forEach(node -> {
-                    List<String> line = new ArrayList<>(List.of(nodes.get(node).name(), String.valueOf(total(node))));
+                    List<String> line =
+                            new ArrayList<>(List.of(nodes.get(node).name(), String.valueOf(totalScore(node))));
                     distinguishing.forEach(each -> line.add(String.valueOf(each.scores()[node])));
                     table.add(line);
                 });

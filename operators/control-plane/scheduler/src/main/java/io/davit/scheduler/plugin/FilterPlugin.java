@@ -20,14 +20,14 @@ public interface FilterPlugin {
     interface Check {
 
         /** Returns why the node is rejected, or an empty list if it is feasible. */
-        List<Reason> reasons(NodeInfo node);
+        List<Reason> rejectionReasons(NodeInfo node);
     }
 
     /** The check for a pod that is unschedulable on any node. */
     record Rejection(String message) implements Check {
 
         @Override
-        public List<Reason> reasons(NodeInfo node) {
+        public List<Reason> rejectionReasons(NodeInfo node) {
             return Reason.unresolvable(message);
         }
     }

@@ -39,7 +39,7 @@ public final class FilterRunner {
     }
 
     /** Returns why the pod is unschedulable on any node, if it is. */
-    public Optional<String> rejection() {
+    public Optional<String> preFilterRejection() {
         return checks.stream()
                 .map(PreparedCheck::check)
                 .filter(Rejection.class::isInstance)
@@ -48,14 +48,14 @@ public final class FilterRunner {
     }
 
     public boolean isFeasible(NodeInfo node) {
-        return reasons(node).isEmpty();
+        return rejectionReasons(node).isEmpty();
     }
 
     /**
      * Returns the reasons of the first filter that rejects the node, or an empty list. The pod must fit both with and
      * without the nominated pods, which may still be scheduled elsewhere.
      */
-    public List<Reason> reasons(NodeInfo node) {
+    public List<Reason> rejectionReasons(NodeInfo node) {
         List<PodInfo> expected = node.competingNominatedPods(pod);
         List<Reason> reasons = expected.isEmpty() ? List.of() : firstRejection(withNominatedPods(node, expected));
         return reasons.isEmpty() ? firstRejection(node) : reasons;
@@ -67,9 +67,9 @@ public final class FilterRunner {
         NodeInfo full = expected.isEmpty() ? node : withNominatedPods(node, expected);
         Map<String, List<Reason>> all = new LinkedHashMap<>();
         for (PreparedCheck each : checks) {
-            List<Reason> reasons = each.check().reasons(node);
+            List<Reason> reasons = each.check().rejectionReasons(node);
             List<Reason> secondPass =
-                    reasons.isEmpty() && full != node ? each.check().reasons(full) : reasons;
+                    reasons.isEmpty() && full != node ? each.check().rejectionReasons(full) : reasons;
             if (!secondPass.isEmpty()) {
                 all.put(each.plugin(), secondPass);
             }
@@ -79,13 +79,13 @@ public final class FilterRunner {
 
     private static NodeInfo withNominatedPods(NodeInfo node, List<PodInfo> expected) {
         NodeInfo full = node.copy();
-        expected.forEach(full::add);
+        expected.forEach(full::addPod);
         return full;
     }
 
     private List<Reason> firstRejection(NodeInfo node) {
         for (Check each : activeChecks) {
-            List<Reason> reasons = each.reasons(node);
+            List<Reason> reasons = each.rejectionReasons(node);
             if (!reasons.isEmpty()) {
                 return reasons;
             }

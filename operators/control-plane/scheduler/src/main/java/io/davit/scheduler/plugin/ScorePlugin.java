@@ -18,7 +18,7 @@ public interface ScorePlugin {
      * @param nodes the feasible nodes
      * @return one score per node
      */
-    long[] of(PodInfo pod, List<NodeInfo> nodes, ClusterSnapshot cluster);
+    long[] scoreNodes(PodInfo pod, List<NodeInfo> nodes, ClusterSnapshot cluster);
 
     /**
      * @param plugin the plugin's name in kube-scheduler

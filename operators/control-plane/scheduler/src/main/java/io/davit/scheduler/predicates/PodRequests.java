@@ -30,18 +30,18 @@ public final class PodRequests {
     private PodRequests() {}
 
     /**
-     * @param missing the defaults for containers that do not request a resource
+     * @param defaults the defaults for containers that do not request a resource
      */
-    public static Map<String, Long> of(PodSpec pod, Map<String, Long> missing) {
-        Map<String, Long> podLevel = amounts(pod.getResources());
-        Map<String, Long> unnamed = new TreeMap<>(missing);
+    public static Map<String, Long> compute(PodSpec pod, Map<String, Long> defaults) {
+        Map<String, Long> podLevel = toAmounts(pod.getResources());
+        Map<String, Long> unnamed = new TreeMap<>(defaults);
         unnamed.keySet().removeAll(podLevel.keySet());
         Map<String, Long> running = new TreeMap<>();
-        pod.getContainers().forEach(container -> add(running, of(container, unnamed)));
+        pod.getContainers().forEach(container -> add(running, compute(container, unnamed)));
         Map<String, Long> sidecars = new TreeMap<>();
         Map<String, Long> max = new TreeMap<>();
         for (Container container : pod.getInitContainers()) {
-            Map<String, Long> containerRequests = of(container, unnamed);
+            Map<String, Long> containerRequests = compute(container, unnamed);
             if ("Always".equals(container.getRestartPolicy())) {
                 add(sidecars, containerRequests);
             } else {
@@ -52,30 +52,30 @@ public final class PodRequests {
         add(running, sidecars);
         running.forEach((resource, amount) -> max.merge(resource, amount, Math::max));
         max.putAll(podLevel);
-        add(max, amounts(pod.getOverhead()));
+        add(max, toAmounts(pod.getOverhead()));
         return max;
     }
 
-    private static Map<String, Long> of(Container container, Map<String, Long> missing) {
-        Map<String, Long> requests = amounts(container.getResources());
-        missing.forEach(requests::putIfAbsent);
+    private static Map<String, Long> compute(Container container, Map<String, Long> defaults) {
+        Map<String, Long> requests = toAmounts(container.getResources());
+        defaults.forEach(requests::putIfAbsent);
         return requests;
     }
 
-    private static Map<String, Long> amounts(@Nullable ResourceRequirements resources) {
-        return amounts(resources == null ? null : resources.getRequests());
+    private static Map<String, Long> toAmounts(@Nullable ResourceRequirements resources) {
+        return toAmounts(resources == null ? null : resources.getRequests());
     }
 
     /** Converts quantities, such as a node's allocatable resources, to the same units. */
-    public static Map<String, Long> amounts(@Nullable Map<String, Quantity> quantities) {
+    public static Map<String, Long> toAmounts(@Nullable Map<String, Quantity> quantities) {
         Map<String, Long> amounts = new TreeMap<>();
         if (quantities != null) {
-            quantities.forEach((resource, quantity) -> amounts.put(resource, amount(resource, quantity)));
+            quantities.forEach((resource, quantity) -> amounts.put(resource, toAmount(resource, quantity)));
         }
         return amounts;
     }
 
-    private static long amount(String resource, Quantity quantity) {
+    private static long toAmount(String resource, Quantity quantity) {
         BigDecimal amount = quantity.getNumericalAmount();
         BigDecimal rounded =
                 (resource.equals(CPU) ? amount.movePointRight(3) : amount).setScale(0, RoundingMode.CEILING);

@@ -23,9 +23,9 @@ final class PluginRegistry {
     /**
      * Returns all filters in evaluation order. The first that rejects a node ends its evaluation.
      *
-     * @param ignored the resources that an extender checks instead
+     * @param ignoredResources the resources that an extender checks instead
      */
-    static List<FilterPlugin.NamedFilter> filters(Set<String> ignored) {
+    static List<FilterPlugin.NamedFilter> filterPlugins(Set<String> ignoredResources) {
         return List.of(
                 new FilterPlugin.NamedFilter("NodeUnschedulable", (pod, cluster) -> NodeFilters.nodeUnschedulable(pod)),
                 new FilterPlugin.NamedFilter("NodeName", (pod, cluster) -> NodeFilters.nodeName(pod)),
@@ -33,24 +33,25 @@ final class PluginRegistry {
                 new FilterPlugin.NamedFilter("NodeAffinity", (pod, cluster) -> NodeFilters.nodeAffinity(pod)),
                 new FilterPlugin.NamedFilter("NodePorts", (pod, cluster) -> NodeFilters.nodePorts(pod)),
                 new FilterPlugin.NamedFilter(
-                        "NodeResourcesFit", (pod, cluster) -> NodeFilters.nodeResourcesFit(pod, ignored)),
+                        "NodeResourcesFit", (pod, cluster) -> NodeFilters.nodeResourcesFit(pod, ignoredResources)),
                 new FilterPlugin.NamedFilter("VolumeRestrictions", VolumeFilters::volumeRestrictions),
                 new FilterPlugin.NamedFilter("NodeVolumeLimits", VolumeFilters::nodeVolumeLimits),
-                new FilterPlugin.NamedFilter("VolumeBinding", VolumeBindingFilter::of),
+                new FilterPlugin.NamedFilter("VolumeBinding", VolumeBindingFilter::prepare),
                 new FilterPlugin.NamedFilter("VolumeZone", VolumeFilters::volumeZone),
-                new FilterPlugin.NamedFilter("PodTopologySpread", TopologySpreadFilter::of),
-                new FilterPlugin.NamedFilter("InterPodAffinity", InterPodAffinityFilter::of),
-                new FilterPlugin.NamedFilter("DynamicResources", DynamicResourcesFilter::of),
-                new FilterPlugin.NamedFilter("NodeDeclaredFeatures", (pod, cluster) -> DeclaredFeatures.of(pod)));
+                new FilterPlugin.NamedFilter("PodTopologySpread", TopologySpreadFilter::prepare),
+                new FilterPlugin.NamedFilter("InterPodAffinity", InterPodAffinityFilter::prepare),
+                new FilterPlugin.NamedFilter("DynamicResources", DynamicResourcesFilter::prepare),
+                new FilterPlugin.NamedFilter(
+                        "NodeDeclaredFeatures", (pod, cluster) -> DeclaredFeatures.prepareFilter(pod)));
     }
 
     /** Returns all score plugins with their weights. */
-    static List<ScorePlugin.WeightedPlugin> scores(ScoringStrategy packing) {
+    static List<ScorePlugin.WeightedPlugin> scorePlugins(ScoringStrategy strategy) {
         return List.of(
                 new ScorePlugin.WeightedPlugin("TaintToleration", 3, NodeScores::taintToleration),
                 new ScorePlugin.WeightedPlugin("NodeAffinity", 2, NodeScores::nodeAffinity),
                 new ScorePlugin.WeightedPlugin(
-                        "NodeResourcesFit", 1, (pod, nodes, cluster) -> NodeScores.resourcesFit(pod, nodes, packing)),
+                        "NodeResourcesFit", 1, (pod, nodes, cluster) -> NodeScores.resourcesFit(pod, nodes, strategy)),
                 new ScorePlugin.WeightedPlugin("NodeResourcesBalancedAllocation", 1, NodeScores::balancedAllocation),
                 new ScorePlugin.WeightedPlugin("PodTopologySpread", 2, TopologyScores::podTopologySpread),
                 new ScorePlugin.WeightedPlugin("InterPodAffinity", 2, TopologyScores::interPodAffinity),

@@ -19,7 +19,7 @@ import java.util.stream.Collectors;
 public record Profile(
         String schedulerName,
         List<FilterPlugin.NamedFilter> filters,
-        List<ScorePlugin.WeightedPlugin> scores,
+        List<ScorePlugin.WeightedPlugin> scorePlugins,
         int percentageOfNodesToScore,
         boolean preemptionEnabled,
         List<Extender> extenders) {
@@ -30,8 +30,8 @@ public record Profile(
     public static Profile defaults(String schedulerName) {
         return new Profile(
                 schedulerName,
-                PluginRegistry.filters(Set.of()),
-                PluginRegistry.scores(ScoringStrategy.DEFAULT),
+                PluginRegistry.filterPlugins(Set.of()),
+                PluginRegistry.scorePlugins(ScoringStrategy.DEFAULT),
                 0,
                 true,
                 List.of());
@@ -51,10 +51,10 @@ public record Profile(
     private static Profile of(ProfileSettings settings, Set<String> ignored, List<Extender> extenders) {
         return new Profile(
                 settings.schedulerName(),
-                PluginRegistry.filters(ignored).stream()
+                PluginRegistry.filterPlugins(ignored).stream()
                         .filter(each -> settings.plugins().isFilterEnabled(each.plugin()))
                         .toList(),
-                PluginRegistry.scores(settings.scoringStrategy()).stream()
+                PluginRegistry.scorePlugins(settings.scoringStrategy()).stream()
                         .filter(each -> settings.plugins().isScoreEnabled(each.plugin()))
                         .map(each -> each.withWeight(settings.plugins().weight(each.plugin(), each.weight())))
                         .toList(),

@@ -135,7 +135,7 @@ final class NodeGroupFixture {
     /** What is idle, or why a node is kept. */
     String describeScaleDown(String node) {
         UnneededNodes unneededNodes = UnneededNodes.of(nodes, pods, groups, budgets, simulation());
-        return Optional.ofNullable(unneededNodes.unremovable().get(node))
-                .orElse(unneededNodes.unneeded().containsKey(node) ? "idle" : "of no group");
+        return Optional.ofNullable(unneededNodes.unremovableReasons().get(node))
+                .orElse(unneededNodes.podsByUnneededNode().containsKey(node) ? "idle" : "of no group");
     }
 }

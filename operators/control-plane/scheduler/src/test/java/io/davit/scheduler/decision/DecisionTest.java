@@ -40,8 +40,8 @@ class DecisionTest {
     @Test
     void reportsWhyEachNodeIsInfeasible() {
         node("a", "taints: [{key: dedicated, value: db, effect: NoSchedule}]", "");
-        node("b").add(pod("", cpu("3")));
-        node("c").add(pod("", cpu("3")));
+        node("b").addPod(pod("", cpu("3")));
+        node("c").addPod(pod("", cpu("3")));
 
         assertUnschedulable(
                 pod("", cpu("2")),
@@ -84,9 +84,9 @@ class DecisionTest {
 
     @Test
     void prefersTheLeastAllocatedNode() {
-        node("a").add(pod("", cpu("2")));
-        node("b").add(pod("", cpu("1")));
-        node("c").add(pod("", cpu("3")));
+        node("a").addPod(pod("", cpu("2")));
+        node("b").addPod(pod("", cpu("1")));
+        node("c").addPod(pod("", cpu("3")));
 
         assertThat(decide(pod("", cpu("500m")))).isEqualTo(new Decision.Chosen("b"));
     }
@@ -118,7 +118,7 @@ class DecisionTest {
                     requiredDuringSchedulingIgnoredDuringExecution:
                     - {topologyKey: kubernetes.io/hostname, labelSelector: {matchLabels: {app: web}}}
                 """;
-        node("a").add(pod("app: web", apart));
+        node("a").addPod(pod("app: web", apart));
 
         assertUnschedulable(
                 pod("app: web", apart),
@@ -148,7 +148,7 @@ class DecisionTest {
                 "2 node(s) didn't match pod affinity rules",
                 "2 Preemption is not helpful for scheduling");
         assertThat(decide(pod("app: cache", near))).as("the first of its group").isInstanceOf(Decision.Chosen.class);
-        nodes.getLast().add(pod("app: cache", ""));
+        nodes.getLast().addPod(pod("app: cache", ""));
         assertThat(decide(pod("app: web", near))).isEqualTo(new Decision.Chosen("b"));
     }
 
@@ -158,13 +158,13 @@ class DecisionTest {
                 topologySpreadConstraints:
                 - {maxSkew: 1, topologyKey: zone, whenUnsatisfiable: DoNotSchedule, labelSelector: {matchLabels: {app: web}}}
                 """;
-        node("a", "", ", zone: one").add(pod("app: web", ""));
+        node("a", "", ", zone: one").addPod(pod("app: web", ""));
         node("b", "", ", zone: two");
         node("c");
 
         assertThat(decide(pod("app: web", spread))).isEqualTo(new Decision.Chosen("b"));
         nodes.remove(1);
-        nodes.get(0).add(pod("app: web", ""));
+        nodes.get(0).addPod(pod("app: web", ""));
         node("d", "unschedulable: true", ", zone: two");
         assertUnschedulable(
                 pod("app: web", spread),
@@ -178,8 +178,8 @@ class DecisionTest {
         node("a");
         node("b");
         PodInfo first = withController(pod("", cpu("100m")));
-        nodes.getFirst().add(first);
-        nodes.getLast().add(pod("", cpu("1")));
+        nodes.getFirst().addPod(first);
+        nodes.getLast().addPod(pod("", cpu("1")));
 
         assertThat(decide(withController(pod("", cpu("100m"))))).isEqualTo(new Decision.Chosen("b"));
     }
@@ -199,7 +199,7 @@ class DecisionTest {
     @Test
     void avoidsHostPortConflicts() {
         String port = "containers: [{name: c, image: i, ports: [{containerPort: 80, hostPort: 80}]}]";
-        node("a").add(pod("", port));
+        node("a").addPod(pod("", port));
 
         assertUnschedulable(
                 pod("", port),

@@ -90,7 +90,7 @@ class DevicesTest {
     }
 
     private AllocationResult allocationOn(NodeInfo node) {
-        return DevicePlan.of(pod(), node, clusterFixture.snapshot())
+        return DevicePlan.allocateAndReserve(pod(), node, clusterFixture.snapshot())
                 .getFirst()
                 .getStatus()
                 .getAllocation();
@@ -213,7 +213,7 @@ class DevicesTest {
                 "mine", gpus(""), allocationStatus("a", "small", ", reservedFor: [{resource: pods, name: x, uid: x}]"));
 
         assertThat(clusterFixture.decide(pod())).isEqualTo(new Decision.Chosen("a"));
-        assertThat(DevicePlan.of(pod(), nodeA, clusterFixture.snapshot()))
+        assertThat(DevicePlan.allocateAndReserve(pod(), nodeA, clusterFixture.snapshot()))
                 .singleElement()
                 .satisfies(
                         claim -> assertThat(claim.getStatus().getReservedFor()).hasSize(2));

@@ -23,7 +23,7 @@ class PreemptionTest {
             NodeInfo node = clusterFixture.node(line.strip().substring(0, 1));
             for (String pod : line.strip().substring(2).strip().split(" +")) {
                 String[] parts = pod.split("/");
-                node.add(runningPod(parts[0], parts[1], parts[2], parts[3]));
+                node.addPod(runningPod(parts[0], parts[1], parts[2], parts[3]));
             }
         }
     }
@@ -137,7 +137,7 @@ class PreemptionTest {
                 .endCondition()
                 .endStatus()
                 .build());
-        clusterFixture.nodes.getFirst().add(stopping);
+        clusterFixture.nodes.getFirst().addPod(stopping);
         PodInfo nominated = PodInfo.of(new PodBuilder(highPriorityPod("").pod())
                 .withNewStatus()
                 .withNominatedNodeName("a")
@@ -168,11 +168,11 @@ class PreemptionTest {
                     requiredDuringSchedulingIgnoredDuringExecution:
                     - {topologyKey: zone, labelSelector: {matchLabels: {app: web}}}
                 """;
-        clusterFixture.node("a", "", ", zone: one").add(clusterFixture.pod("", apart));
+        clusterFixture.node("a", "", ", zone: one").addPod(clusterFixture.pod("", apart));
 
         assertThat(clusterFixture.decide(clusterFixture.pod("app: web", "priority: 1")))
                 .isInstanceOf(Decision.Preempting.class);
-        clusterFixture.node("b", "", ", zone: one").add(clusterFixture.pod("", apart));
+        clusterFixture.node("b", "", ", zone: one").addPod(clusterFixture.pod("", apart));
         assertThat(clusterFixture.decide(clusterFixture.pod("app: web", "priority: 1")))
                 .as("a victim on each node of the zone would be needed")
                 .isInstanceOf(Decision.Unschedulable.class);

@@ -43,8 +43,8 @@ class ProfileTest {
                 .containsExactlyElementsOf(defaultValue.filters().stream()
                         .map(FilterPlugin.NamedFilter::plugin)
                         .toList());
-        assertThat(read.scores().stream().map(each -> each.plugin() + each.weight()))
-                .containsExactlyElementsOf(defaultValue.scores().stream()
+        assertThat(read.scorePlugins().stream().map(each -> each.plugin() + each.weight()))
+                .containsExactlyElementsOf(defaultValue.scorePlugins().stream()
                         .map(each -> each.plugin() + each.weight())
                         .toList());
         assertThat(read.preemptionEnabled()).isTrue();
@@ -63,7 +63,7 @@ class ProfileTest {
                   score: {disabled: [{name: "*"}], enabled: [{name: NodeAffinity}, {name: ImageLocality, weight: 4}]}}
                 """);
 
-        assertThat(profile.scores().stream().map(each -> each.plugin() + " " + each.weight()))
+        assertThat(profile.scorePlugins().stream().map(each -> each.plugin() + " " + each.weight()))
                 .isEqualTo(List.of("NodeAffinity 7", "ImageLocality 4"));
         assertThat(profile.filters().stream().map(FilterPlugin.NamedFilter::plugin))
                 .doesNotContain("TaintToleration")
@@ -74,8 +74,8 @@ class ProfileTest {
 
     @Test
     void supportsMostAllocatedScoring() {
-        clusterFixture.node("a").add(clusterFixture.pod("", cpu("2")));
-        clusterFixture.node("b").add(clusterFixture.pod("", cpu("1")));
+        clusterFixture.node("a").addPod(clusterFixture.pod("", cpu("2")));
+        clusterFixture.node("b").addPod(clusterFixture.pod("", cpu("1")));
 
         assertThat(decide(clusterFixture.pod("", cpu("1")), "plugins: {}")).isEqualTo(new Decision.Chosen("b"));
         assertThat(decide(clusterFixture.pod("", cpu("1")), """
@@ -86,7 +86,7 @@ class ProfileTest {
 
     @Test
     void canDisablePreemption() {
-        clusterFixture.node("a").add(clusterFixture.pod("", cpu("3")));
+        clusterFixture.node("a").addPod(clusterFixture.pod("", cpu("3")));
 
         assertThat(decide(
                         clusterFixture.pod("", cpu("3") + "\npriority: 1"),
@@ -119,7 +119,7 @@ class ProfileTest {
     }
 
     @Test
-    void requiresAKubeSchedulerConfiguration() {
+    void rejectsAFileThatIsNotAKubeSchedulerConfiguration() {
         assertThatThrownBy(() -> SchedulerConfiguration.read("kind: Pod"))
                 .hasMessageStartingWith("the file must begin with apiVersion: kubescheduler.config.k8s.io/v1");
         assertThatThrownBy(() -> SchedulerConfiguration.read("a: ["))

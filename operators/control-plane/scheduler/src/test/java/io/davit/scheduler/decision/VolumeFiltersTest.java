@@ -67,7 +67,7 @@ class VolumeFiltersTest {
     }
 
     @Test
-    void waitsForClaims() {
+    void aMissingOrUnboundPvcMakesThePodUnschedulable() {
         clusterFixture.node("a");
         assertUnschedulable("persistentvolumeclaim \"data\" not found. not found");
 
@@ -166,7 +166,9 @@ class VolumeFiltersTest {
 
     @Test
     void honorsAttachLimits() {
-        clusterFixture.node("a").add(clusterFixture.pod("", WITH_CLAIM.replace("claimName: data", "claimName: other")));
+        clusterFixture
+                .node("a")
+                .addPod(clusterFixture.pod("", WITH_CLAIM.replace("claimName: data", "claimName: other")));
         addBoundPvc();
         addVolume("", ", csi: {driver: disks.example.com, volumeHandle: one}");
         clusterFixture.add(PersistentVolumeClaim.class, """
@@ -196,7 +198,7 @@ class VolumeFiltersTest {
     void doesNotShareReadWriteOncePodClaims() {
         addPvc("ReadWriteOncePod", ", annotations: {pv.kubernetes.io/bind-completed: \"yes\"}", ", volumeName: disk");
         addVolume("", "");
-        clusterFixture.node("a").add(clusterFixture.pod("", WITH_CLAIM));
+        clusterFixture.node("a").addPod(clusterFixture.pod("", WITH_CLAIM));
         clusterFixture.node("b");
 
         assertUnschedulable("2 node(s) unavailable due to PersistentVolumeClaim with ReadWriteOncePod access mode"
@@ -211,7 +213,7 @@ class VolumeFiltersTest {
     @Test
     void doesNotShareWritableDisks() {
         String disk = "volumes: [{name: d, gcePersistentDisk: {pdName: one, readOnly: %s}}]";
-        clusterFixture.node("a").add(clusterFixture.pod("", disk.formatted(true)));
+        clusterFixture.node("a").addPod(clusterFixture.pod("", disk.formatted(true)));
 
         assertThat(clusterFixture.decide(clusterFixture.pod("", disk.formatted(true))))
                 .isEqualTo(new Decision.Chosen("a"));

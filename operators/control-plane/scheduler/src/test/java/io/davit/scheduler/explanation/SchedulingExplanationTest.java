@@ -22,7 +22,7 @@ class SchedulingExplanationTest {
     private String explain(Pod pod) {
         clusterFixture.nodes.forEach(node -> clusterFixture.add(node.node()));
         clusterFixture.add(pod);
-        return SchedulingExplanation.of(
+        return SchedulingExplanation.explain(
                 pod, SchedulerConfiguration.defaults(Scheduler.DEFAULT_SCHEDULER_NAME), clusterFixture::all);
     }
 
@@ -85,7 +85,7 @@ class SchedulingExplanationTest {
     }
 
     @Test
-    void reportsPodLevelProblems() {
+    void reportsAMissingPvcAsBlockingAllNodes() {
         clusterFixture.node("a");
 
         assertThat(explain(clusterFixture

@@ -31,14 +31,14 @@ public final class AdmissionFlags {
             split = ",",
             description = "Admission plugins to enable in addition to the defaults, such as"
                     + " OwnerReferencesPermissionEnforcement.")
-    private List<String> enabled = List.of();
+    private List<String> enabledPlugins = List.of();
 
     @Option(
             names = "--disable-admission-plugins",
             paramLabel = "NAMES",
             split = ",",
             description = "Admission plugins to disable, such as ServiceAccount.")
-    private List<String> disabled = List.of();
+    private List<String> disabledPlugins = List.of();
 
     @Option(
             names = "--admission-control-config-file",
@@ -48,7 +48,7 @@ public final class AdmissionFlags {
 
     /** Returns the server settings. Files are read here, so that errors are reported before anything is opened. */
     public UnaryOperator<DavitServerOptions> settings() {
-        List<String> on = pluginNames(enabled);
+        List<String> on = pluginNames(enabledPlugins);
         AdmissionSettings set = readConfiguration();
         if (set.images() == null && on.contains(IMAGE_POLICY_WEBHOOK)) {
             throw new CommandException("the admission plugin " + IMAGE_POLICY_WEBHOOK
@@ -59,7 +59,7 @@ public final class AdmissionFlags {
                     + " requires --admission-control-config-file to configure its limits");
         }
         return options ->
-                options.withAdmissionPlugins(on, pluginNames(disabled)).withAdmissionSettings(set);
+                options.withAdmissionPlugins(on, pluginNames(disabledPlugins)).withAdmissionSettings(set);
     }
 
     private AdmissionSettings readConfiguration() {

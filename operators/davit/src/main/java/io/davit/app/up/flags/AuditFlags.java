@@ -57,7 +57,7 @@ public final class AuditFlags {
             names = "--audit-webhook-config-file",
             paramLabel = "FILE",
             description = "A kubeconfig file that defines the audit webhook.")
-    private @Nullable Path webhook;
+    private @Nullable Path webhookConfigFile;
 
     /** Returns the audit options, or null if auditing is disabled. */
     public @Nullable AuditOptions read() {
@@ -65,19 +65,19 @@ public final class AuditFlags {
                 .forEach(AuditFlags::requireNonNegative);
         Path rules = policy;
         if (rules == null) {
-            if (log != null || webhook != null) {
+            if (log != null || webhookConfigFile != null) {
                 throw new CommandException("audit logging requires --audit-policy-file");
             }
             return null;
         }
-        if (log == null && webhook == null) {
+        if (log == null && webhookConfigFile == null) {
             throw new CommandException(
                     "--audit-policy-file requires --audit-log-path, --audit-webhook-config-file or both");
         }
         return new AuditOptions(
-                policy(rules),
+                readPolicy(rules),
                 log == null ? null : new AuditOptions.Log(log, maxSize, maxBackups, maxAgeDays, compress),
-                webhook == null ? null : WebhookFile.read("--audit-webhook-config-file", webhook));
+                webhookConfigFile == null ? null : WebhookFile.read("--audit-webhook-config-file", webhookConfigFile));
     }
 
     private static void requireNonNegative(String option, int value) {
@@ -86,7 +86,7 @@ public final class AuditFlags {
         }
     }
 
-    private static AuditPolicy policy(Path file) {
+    private static AuditPolicy readPolicy(Path file) {
         String name = "the audit policy";
         try {
             return AuditPolicy.parse(TextFiles.read(name, file));

@@ -47,13 +47,13 @@ final class AuthorizationFlags {
             names = "--authorization-webhook-config-file",
             paramLabel = "FILE",
             description = "A kubeconfig file that defines the webhook for mode Webhook.")
-    private @Nullable Path webhook;
+    private @Nullable Path webhookConfigFile;
 
     @Option(
             names = "--authorization-webhook-version",
             paramLabel = "VERSION",
             description = "The webhook's authorization.k8s.io API version: v1 or v1beta1 (default: v1beta1).")
-    private @Nullable String version;
+    private @Nullable String webhookVersion;
 
     @Option(
             names = "--authorization-webhook-cache-authorized-ttl",
@@ -72,8 +72,8 @@ final class AuthorizationFlags {
         Path file = configuration;
         if (file != null) {
             if (!modes.isEmpty()
-                    || webhook != null
-                    || version != null
+                    || webhookConfigFile != null
+                    || webhookVersion != null
                     || authorizedTtl != null
                     || unauthorizedTtl != null) {
                 throw new CommandException("--authorization-config can not be specified when --authorization-mode or"
@@ -82,7 +82,7 @@ final class AuthorizationFlags {
             String name = "the authorization configuration";
             return watchFile(name + " " + file, () -> TextFiles.read(name, file));
         }
-        check();
+        validateFlags();
         if (modes.isEmpty()) {
             return Authorization.USUAL;
         }
@@ -98,7 +98,7 @@ final class AuthorizationFlags {
         }
     }
 
-    private void check() {
+    private void validateFlags() {
         Set<String> seen = new HashSet<>();
         for (String mode : modes) {
             if (AuthorizerType.of(mode) == null) {
@@ -114,17 +114,17 @@ final class AuthorizationFlags {
                 throw new CommandException("--authorization-mode lists " + mode + " twice");
             }
         }
-        if (modes.contains(WEBHOOK) && webhook == null) {
+        if (modes.contains(WEBHOOK) && webhookConfigFile == null) {
             throw new CommandException("--authorization-mode Webhook needs --authorization-webhook-config-file");
         }
-        if (!modes.contains(WEBHOOK) && webhook != null) {
+        if (!modes.contains(WEBHOOK) && webhookConfigFile != null) {
             throw new CommandException("cannot specify --authorization-webhook-config-file without mode Webhook");
         }
-        if (webhook != null) {
-            WebhookFile.read("--authorization-webhook-config-file", webhook);
+        if (webhookConfigFile != null) {
+            WebhookFile.read("--authorization-webhook-config-file", webhookConfigFile);
         }
-        if (version != null && !List.of("v1", "v1beta1").contains(version)) {
-            throw new CommandException("--authorization-webhook-version must be v1 or v1beta1, not " + version);
+        if (webhookVersion != null && !List.of("v1", "v1beta1").contains(webhookVersion)) {
+            throw new CommandException("--authorization-webhook-version must be v1 or v1beta1, not " + webhookVersion);
         }
     }
 
@@ -134,12 +134,12 @@ final class AuthorizationFlags {
         ArrayNode authorizers = root.putArray("authorizers");
         for (String mode : modes) {
             ObjectNode entry = authorizers.addObject().put("type", mode).put("name", mode.toLowerCase(Locale.ROOT));
-            Path file = webhook;
+            Path file = webhookConfigFile;
             if (mode.equals(WEBHOOK) && file != null) {
                 ObjectNode settings = entry.putObject("webhook")
                         .put("timeout", "30s")
                         .put("failurePolicy", "NoOpinion")
-                        .put("subjectAccessReviewVersion", version == null ? "v1beta1" : version);
+                        .put("subjectAccessReviewVersion", webhookVersion == null ? "v1beta1" : webhookVersion);
                 setCacheTtl(settings, "authorizedTTL", "cacheAuthorizedRequests", authorizedTtl);
                 setCacheTtl(settings, "unauthorizedTTL", "cacheUnauthorizedRequests", unauthorizedTtl);
                 settings.putObject("connectionInfo")

@@ -105,7 +105,7 @@ public final class ClusterFlags {
                 ? serverAddresses.bindAddress()
                 : serverAddresses.advertiseAddress();
         return new MemberSettings(
-                Executables.etcd(etcdExecutable),
+                Executables.findEtcd(etcdExecutable),
                 serverAddresses.bindAddress(),
                 RunningServer.hosts(serverAddresses),
                 address,

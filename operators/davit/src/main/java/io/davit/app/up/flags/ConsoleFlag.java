@@ -76,9 +76,9 @@ public final class ConsoleFlag {
         }
         DavitServer server = now.server();
         return switch (topic) {
-            case "revisions" -> new Timeline(server.registry()).revisions(query);
-            case "namespaces" -> UserNamespaces.of(visitor.caller(), server.registry());
-            case "changes" -> new Timeline(server.registry()).changes(query, visitor.caller());
+            case "revisions" -> new Timeline(server.registry()).revisionRange(query);
+            case "namespaces" -> UserNamespaces.list(visitor.caller(), server.registry());
+            case "changes" -> new Timeline(server.registry()).listChanges(query, visitor.caller());
             default ->
                 new ConsoleExplanations(clientConfigFor(visitor, server), now.schedulerConfigFile())
                         .handle(topic, query);

@@ -57,14 +57,14 @@ final class ConsoleLoginFlags {
             throw new CommandException("the --console-oidc options require --console-oidc-client-id");
         }
         return new OidcSettings(
-                select(issuers),
+                selectIssuer(issuers),
                 clientId,
                 OidcClientValues.readSecret("--console-oidc-client-secret-file", clientSecretFile),
                 OidcClientValues.validateScopes("--console-oidc-scopes", scopes),
                 logout);
     }
 
-    private String select(List<TrustedIssuer> issuers) {
+    private String selectIssuer(List<TrustedIssuer> issuers) {
         if (issuers.isEmpty()) {
             throw new CommandException(
                     "--console-oidc-client-id requires an issuer: set --oidc-issuer-url or --authentication-config");
@@ -74,24 +74,25 @@ final class ConsoleLoginFlags {
                 .toList();
         if (named.isEmpty()) {
             throw new CommandException("--console-oidc-issuer-url must be one of the configured issuers ("
-                    + urls(issuers) + "), not " + issuer);
+                    + formatIssuerUrls(issuers) + "), not " + issuer);
         }
         List<TrustedIssuer> matching = named.stream()
                 .filter(each -> each.audiences().contains(clientId))
                 .toList();
         if (matching.isEmpty()) {
-            throw new CommandException("--console-oidc-client-id " + clientId + " is not an audience of " + urls(named)
-                    + ", so the server would reject its ID tokens: use the value of --oidc-client-id, or add it to"
-                    + " the issuer's audiences in --authentication-config");
+            throw new CommandException(
+                    "--console-oidc-client-id " + clientId + " is not an audience of " + formatIssuerUrls(named)
+                            + ", so the server would reject its ID tokens: use the value of --oidc-client-id, or add it to"
+                            + " the issuer's audiences in --authentication-config");
         }
         if (matching.size() > 1) {
-            throw new CommandException("several issuers have the audience " + clientId + " (" + urls(matching)
-                    + "): select one with --console-oidc-issuer-url");
+            throw new CommandException("several issuers have the audience " + clientId + " ("
+                    + formatIssuerUrls(matching) + "): select one with --console-oidc-issuer-url");
         }
         return matching.getFirst().url();
     }
 
-    private static String urls(List<TrustedIssuer> issuers) {
+    private static String formatIssuerUrls(List<TrustedIssuer> issuers) {
         return String.join(", ", issuers.stream().map(TrustedIssuer::url).toList());
     }
 }

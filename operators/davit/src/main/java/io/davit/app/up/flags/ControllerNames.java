@@ -13,7 +13,7 @@ import io.davit.scheduler.Scheduler;
 import io.davit.scheduler.autoscaler.CloudProvider;
 import io.davit.scheduler.autoscaler.ClusterAutoscaler;
 import io.davit.scheduler.autoscaler.NodeGroup;
-import io.davit.scheduler.autoscaler.ScaleDownTimes;
+import io.davit.scheduler.autoscaler.ScaleDownDelays;
 import io.davit.scheduler.configuration.SchedulerConfiguration;
 import io.fabric8.kubernetes.api.model.Node;
 import java.util.ArrayList;
@@ -32,7 +32,7 @@ public final class ControllerNames {
     private ControllerNames() {}
 
     /** Returns all selectable controllers, which here include the scheduler. */
-    public static List<Controller> available() {
+    public static List<Controller> availableControllers() {
         List<Controller> controllers = new ArrayList<>(ControlPlane.controllers());
         controllers.addAll(ControlPlane.workloads());
         controllers.add(new HpaController(HpaSettings.DEFAULT));
@@ -48,13 +48,13 @@ public final class ControllerNames {
     }
 
     /** Adds the controllers for simulated nodes, including their volumes and metrics. */
-    public static List<Controller> withNodes(List<Controller> selected, List<Node> nodes, ScaleDownTimes times) {
+    public static List<Controller> withNodes(List<Controller> selected, List<Node> nodes, ScaleDownDelays times) {
         List<Controller> all = new ArrayList<>(selected);
         if (!nodes.isEmpty()) {
             KubeletController simulated = KubeletController.withTokens(nodes, new SimulatedRuntime());
             all.add(simulated);
             if (!simulated.pools().isEmpty()) {
-                all.add(new ClusterAutoscaler(groups(simulated), provider(simulated), times));
+                all.add(new ClusterAutoscaler(nodeGroups(simulated), cloudProvider(simulated), times));
             }
             all.add(new LocalVolumeProvisioner());
             all.add(new MetricsServer());
@@ -62,13 +62,13 @@ public final class ControllerNames {
         return all;
     }
 
-    private static List<NodeGroup> groups(KubeletController controller) {
+    private static List<NodeGroup> nodeGroups(KubeletController controller) {
         return controller.pools().stream()
                 .map(pool -> new NodeGroup(pool.name(), pool.minSize(), pool.nodes()))
                 .toList();
     }
 
-    private static CloudProvider provider(KubeletController controller) {
+    private static CloudProvider cloudProvider(KubeletController controller) {
         return new CloudProvider() {
             @Override
             public void start(String node) {
@@ -76,15 +76,15 @@ public final class ControllerNames {
             }
 
             @Override
-            public void stop(String node) {
+            public void stopNode(String node) {
                 controller.leave(node);
             }
         };
     }
 
     /** Returns the controllers selected by the names. */
-    public static List<Controller> choose(List<String> names) {
-        List<Controller> controllers = available();
+    public static List<Controller> selectControllers(List<String> names) {
+        List<Controller> controllers = availableControllers();
         Set<String> valid = controllers.stream().map(Controller::name).collect(Collectors.toSet());
         for (String name : names) {
             String plain = name.startsWith("-") ? name.substring(1) : name;

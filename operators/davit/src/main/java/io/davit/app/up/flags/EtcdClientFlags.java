@@ -48,14 +48,14 @@ public final class EtcdClientFlags {
 
     EtcdOptions toOptions(List<String> servers) {
         return new EtcdOptions(
-                servers.stream().map(EtcdClientFlags::url).toList(),
+                servers.stream().map(EtcdClientFlags::parseUrl).toList(),
                 caFile,
                 certificate,
                 key,
                 prefix == null ? EtcdOptions.DEFAULT_PREFIX : prefix);
     }
 
-    private static URI url(String text) {
+    private static URI parseUrl(String text) {
         try {
             return new URI(text.strip());
         } catch (URISyntaxException e) {

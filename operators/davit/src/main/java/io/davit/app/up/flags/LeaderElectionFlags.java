@@ -56,7 +56,7 @@ final class LeaderElectionFlags {
                             + leaseDuration,
                     e);
         }
-        if (times.lease().toSeconds() < 1) {
+        if (times.leaseDuration().toSeconds() < 1) {
             throw new CommandException("--leader-elect-lease-duration must be 1s or more, not " + leaseDuration);
         }
         return times;

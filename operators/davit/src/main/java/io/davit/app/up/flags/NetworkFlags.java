@@ -33,7 +33,7 @@ final class NetworkFlags {
                     + ClusterRanges.DEFAULT_POD_CIDR + ").")
     private @Nullable String podCidr;
 
-    private volatile @Nullable ClusterRanges selected;
+    private volatile @Nullable ClusterRanges selectedRanges;
 
     /** Validates the flags, and returns the settings that choose the ranges once the store is open. */
     UnaryOperator<DavitServerOptions> settings(boolean realNodes) {
@@ -49,12 +49,12 @@ final class NetworkFlags {
             if (realNodes) {
                 ranges.check(stored, host).forEach(LoggerFactory.getLogger(NetworkFlags.class)::warn);
             }
-            selected = ranges;
+            selectedRanges = ranges;
             return options.withServiceClusterIpRange(ranges.services());
         };
     }
 
     ClusterRanges ranges() {
-        return Objects.requireNonNull(selected, "the store is not open yet");
+        return Objects.requireNonNull(selectedRanges, "the store is not open yet");
     }
 }

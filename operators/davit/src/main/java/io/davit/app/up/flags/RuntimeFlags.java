@@ -81,12 +81,12 @@ public final class RuntimeFlags {
      * @param balancing whether LoadBalancer Services and Ingresses are served
      */
     public List<Controller> controllers(Path data, ServerAddresses serverAddresses, int port, boolean balancing) {
-        reject(usesRealNodes(), "--nodes", "is for --runtime simulated");
+        rejectOptionIf(usesRealNodes(), "--nodes", "is for --runtime simulated");
         List.of(ClusterRanges.PODS_FLAG, "--addons", "--image-repository")
-                .forEach(option -> reject(!usesRealNodes(), option, "needs --runtime containerd or none"));
+                .forEach(option -> rejectOptionIf(!usesRealNodes(), option, "needs --runtime containerd or none"));
         CommandSpec.forAnnotatedObject(new AgentFlags())
                 .options()
-                .forEach(option -> reject(
+                .forEach(option -> rejectOptionIf(
                         runtimeType != RuntimeType.CONTAINERD, option.longestName(), "needs --runtime containerd"));
         if (!usesRealNodes()) {
             return List.of();
@@ -114,12 +114,12 @@ public final class RuntimeFlags {
     }
 
     /** Creates the objects that real nodes need. The server writes them itself, because no webhook runs before a node does. */
-    public void publish(Registry registry) {
+    public void applyNodeManifests(Registry registry) {
         if (usesRealNodes()) {
             manifests().publishJoinConfiguration(registry);
         }
         if (node != null) {
-            NodeRbac.grantToNodes(object -> BundledManifests.publish(registry, object, true));
+            NodeRbac.grantToNodes(object -> BundledManifests.applyOrLog(registry, object, true));
         }
     }
 
@@ -155,7 +155,7 @@ public final class RuntimeFlags {
         return new KubeadmManifests(network::ranges, addons.imageRepository());
     }
 
-    private void reject(boolean invalid, String option, String reason) {
+    private void rejectOptionIf(boolean invalid, String option, String reason) {
         if (invalid && spec.commandLine().getParseResult().hasMatchedOption(option)) {
             throw new ParameterException(spec.commandLine(), option + " " + reason);
         }

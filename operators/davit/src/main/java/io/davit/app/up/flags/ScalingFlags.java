@@ -3,7 +3,7 @@ package io.davit.app.up.flags;
 import io.davit.app.cli.DurationFlag;
 import io.davit.app.help.OptionGroup;
 import io.davit.app.help.OptionGroup.Heading;
-import io.davit.scheduler.autoscaler.ScaleDownTimes;
+import io.davit.scheduler.autoscaler.ScaleDownDelays;
 import picocli.CommandLine.Option;
 
 /** The node group scale-down options, named after Cluster Autoscaler's flags. */
@@ -22,8 +22,8 @@ public final class ScalingFlags {
             description = "How long scale-down is paused after a scale-up (default: 10m).")
     private String delay = "10m";
 
-    public ScaleDownTimes read() {
-        return new ScaleDownTimes(
+    public ScaleDownDelays read() {
+        return new ScaleDownDelays(
                 DurationFlag.parse("--scale-down-unneeded-time", unneededTime),
                 DurationFlag.parse("--scale-down-delay-after-add", delay));
     }

@@ -40,7 +40,7 @@ class AccessOptionsTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"UTF-8", "UTF-16", "UTF-16LE"})
-    void readsFilesAsEditorsSaveThem(String encoding) throws Exception {
+    void readsFilesWithAByteOrderMarkAndCrlf(String encoding) throws Exception {
         String mark = encoding.equals("UTF-16") ? "" : "\uFEFF";
         Path file = Files.write(
                 temp.resolve("login.yaml"), (mark + AUTHENTICATION_CONFIG.replace("\n", "\r\n")).getBytes(encoding));

@@ -10,8 +10,9 @@ import org.junit.jupiter.api.Test;
 
 class ControllerNamesTest {
 
-    private static final List<String> ALL =
-            ControllerNames.available().stream().map(Controller::name).toList();
+    private static final List<String> ALL = ControllerNames.availableControllers().stream()
+            .map(Controller::name)
+            .toList();
 
     @Test
     void aStarEnablesAllControllers() {
@@ -41,7 +42,7 @@ class ControllerNamesTest {
     }
 
     private static List<String> selected(String... names) {
-        return ControllerNames.choose(List.of(names)).stream()
+        return ControllerNames.selectControllers(List.of(names)).stream()
                 .map(Controller::name)
                 .toList();
     }

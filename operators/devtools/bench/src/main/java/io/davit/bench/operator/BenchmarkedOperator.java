@@ -39,7 +39,7 @@ enum BenchmarkedOperator {
                             TIMEOUT,
                             new Settings.Retry(Duration.ofSeconds(1), Duration.ofMinutes(1), 2),
                             Optional.empty(),
-                            ControllerTokens.SHARED),
+                            ControllerTokens.NONE),
                     new OperatorClock(Clock.systemUTC()),
                     Telemetry.none(),
                     new OperatorBeans(Map.of(OperatorPlan.of(Parcels.class), new Parcels()), List.of(), List.of()));

@@ -34,13 +34,14 @@ public final class OperatorBench {
         installCrd(config);
         for (BenchmarkedOperator each : BenchmarkedOperator.values()) {
             progress.println("  warming up " + name(each));
-            new Round(config, "warm-" + name(each), WARM_UP_RESOURCES).run(each);
+            new BenchmarkRound(config, "warm-" + name(each), WARM_UP_RESOURCES).run(each);
         }
         progress.println("  " + name(BenchmarkedOperator.PLAIN));
-        Result plain = new Round(config, name(BenchmarkedOperator.PLAIN), resources).run(BenchmarkedOperator.PLAIN);
+        Result plain =
+                new BenchmarkRound(config, name(BenchmarkedOperator.PLAIN), resources).run(BenchmarkedOperator.PLAIN);
         progress.println("  " + name(BenchmarkedOperator.ANNOTATED));
-        Result annotated =
-                new Round(config, name(BenchmarkedOperator.ANNOTATED), resources).run(BenchmarkedOperator.ANNOTATED);
+        Result annotated = new BenchmarkRound(config, name(BenchmarkedOperator.ANNOTATED), resources)
+                .run(BenchmarkedOperator.ANNOTATED);
         return String.format(Locale.ROOT, "%-38s %10s %18s %7s%n", "", "annotated", "java-operator-sdk", "ratio")
                 + formatRow(resources + " resources reconciled, per s", annotated.perSecond(), plain.perSecond())
                 + formatRow("change propagation to the dependent, ms", annotated.medianLatency(), plain.medianLatency())

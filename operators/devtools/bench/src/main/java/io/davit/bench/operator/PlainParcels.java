@@ -53,10 +53,10 @@ final class PlainParcels implements Reconciler<Parcel> {
             label.addOwnerReference(parcel);
             context.getClient().resource(label).patch(APPLY);
         }
-        return parcel.isReady() ? UpdateControl.noUpdate() : UpdateControl.patchStatus(ready(parcel));
+        return parcel.isReady() ? UpdateControl.noUpdate() : UpdateControl.patchStatus(withReadyStatus(parcel));
     }
 
-    private static Parcel ready(Parcel parcel) {
+    private static Parcel withReadyStatus(Parcel parcel) {
         Parcel status = new Parcel();
         status.getMetadata().setNamespace(parcel.getMetadata().getNamespace());
         status.getMetadata().setName(parcel.getMetadata().getName());

@@ -38,15 +38,15 @@ import org.junit.jupiter.api.extension.ExtendWith;
 @Tag("e2e")
 class KilledControllersTest {
 
-    private static final int KILLS = Integer.getInteger("davit.kills", 5);
+    private static final int KILL_COUNT = Integer.getInteger("davit.kills", 5);
     private static final long SEED = Long.getLong("davit.seed", System.nanoTime());
     private static final String NAMESPACE = "default";
-    private static final int PODS = 6;
+    private static final int POD_COUNT = 6;
 
     private static final Set<String> KILLED_CONTROLLERS =
             Set.of("deployment-controller", "replicaset-controller", "statefulset-controller", "job-controller");
 
-    private static final String OBJECTS = """
+    private static final String MANIFESTS = """
             apiVersion: apps/v1
             kind: Deployment
             metadata: {name: web}
@@ -82,16 +82,16 @@ class KilledControllersTest {
         List<Controller> all = new ArrayList<>();
         ControlPlane.workloads().stream()
                 .filter(each -> KILLED_CONTROLLERS.contains(each.name()))
-                .map(writeBudget::of)
+                .map(writeBudget::wrap)
                 .forEach(all::add);
-        all.add(writeBudget.of(new Scheduler(Scheduler.DEFAULT_SCHEDULER_NAME)));
+        all.add(writeBudget.wrap(new Scheduler(Scheduler.DEFAULT_SCHEDULER_NAME)));
         return all;
     }
 
     /** These live on. */
     private static List<Controller> nodeControllers() {
         return Stream.concat(
-                        Stream.of(KubeletController.impersonated(
+                        Stream.of(KubeletController.withImpersonation(
                                 KubeletController.defaultNodes(1), new SimulatedRuntime())),
                         ControlPlane.workloads().stream()
                                 .filter(each -> each.name().equals("node-lifecycle-controller")))
@@ -112,19 +112,19 @@ class KilledControllersTest {
                 .get()
                 .getStatus();
         return web.getMetadata().getGeneration().equals(rollout.getObservedGeneration())
-                && is(PODS, rollout.getUpdatedReplicas())
-                && is(PODS, rollout.getReplicas())
-                && is(PODS, rollout.getAvailableReplicas())
+                && countEquals(POD_COUNT, rollout.getUpdatedReplicas())
+                && countEquals(POD_COUNT, rollout.getReplicas())
+                && countEquals(POD_COUNT, rollout.getAvailableReplicas())
                 && db != null
-                && is(PODS, db.getAvailableReplicas())
-                && job(client).getCompletionTime() != null;
+                && countEquals(POD_COUNT, db.getAvailableReplicas())
+                && jobStatus(client).getCompletionTime() != null;
     }
 
-    private static boolean is(int desired, Integer number) {
+    private static boolean countEquals(int desired, Integer number) {
         return number != null && number == desired;
     }
 
-    private static JobStatus job(KubernetesClient client) {
+    private static JobStatus jobStatus(KubernetesClient client) {
         return client.batch()
                 .v1()
                 .jobs()
@@ -140,13 +140,14 @@ class KilledControllersTest {
         try (ControlPlane nodes = ControlPlane.start(davit.config("admin"), nodeControllers());
                 WorkloadHistory workloadHistory = WorkloadHistory.from(client, NAMESPACE)) {
             assertThat(nodes.running()).hasSize(2);
-            List<HasMetadata> objects = client.load(new ByteArrayInputStream(OBJECTS.getBytes(StandardCharsets.UTF_8)))
+            List<HasMetadata> objects = client.load(
+                            new ByteArrayInputStream(MANIFESTS.getBytes(StandardCharsets.UTF_8)))
                     .items();
             objects.forEach(
                     object -> client.resource(object).inNamespace(NAMESPACE).create());
-            for (int kill = 0; kill < KILLS; kill++) {
+            for (int kill = 0; kill < KILL_COUNT; kill++) {
                 runUntilKilled(davit, client, new WriteBudget(1 + random.nextInt(25)));
-                if (kill == KILLS / 2) {
+                if (kill == KILL_COUNT / 2) {
                     client.apps()
                             .deployments()
                             .inNamespace(NAMESPACE)
@@ -165,13 +166,13 @@ class KilledControllersTest {
             runUntilKilled(davit, client, new WriteBudget(Integer.MAX_VALUE));
 
             workloadHistory.awaitSynced();
-            assertThat(workloadHistory.createdPods("job"))
+            assertThat(workloadHistory.createdPodCount("job"))
                     .as("pods of the Job, seed " + SEED)
-                    .isEqualTo(PODS);
-            assertThat(job(client).getSucceeded()).as("seed " + SEED).isEqualTo(PODS);
-            assertThat(workloadHistory.createdPods("db"))
+                    .isEqualTo(POD_COUNT);
+            assertThat(jobStatus(client).getSucceeded()).as("seed " + SEED).isEqualTo(POD_COUNT);
+            assertThat(workloadHistory.createdPodCount("db"))
                     .as("pods of the StatefulSet, seed " + SEED)
-                    .isEqualTo(PODS);
+                    .isEqualTo(POD_COUNT);
             workloadHistory.replay(now -> assertThat(now.replicaSetsWithSurplusPods("web"))
                     .as("pods that no ReplicaSet asked for, seed %d, revision %d", SEED, now.revision())
                     .isEmpty());

@@ -55,7 +55,7 @@ class KubectlWorkloadsTest {
         List<Controller> all = new ArrayList<>(ControlPlane.controllers());
         all.addAll(ControlPlane.workloads());
         all.add(new Scheduler(Scheduler.DEFAULT_SCHEDULER_NAME));
-        all.add(KubeletController.impersonated(KubeletController.defaultNodes(3), new SimulatedRuntime()));
+        all.add(KubeletController.withImpersonation(KubeletController.defaultNodes(3), new SimulatedRuntime()));
         all.add(new LocalVolumeProvisioner());
         controllers = ControlPlane.start(davit.running().config("admin"), all);
         for (String manifest : MANIFESTS) {

@@ -23,7 +23,7 @@ class MirroredEndpointsTest {
     @EnableAutoConfiguration
     static class WithoutOperators {}
 
-    private static Endpoints endpoints(TestCluster cluster, String address) {
+    private static Endpoints applyEndpoints(TestCluster cluster, String address) {
         return cluster.apply("""
                 apiVersion: v1
                 kind: Endpoints
@@ -32,7 +32,7 @@ class MirroredEndpointsTest {
                 """.formatted(address));
     }
 
-    private static List<String> addresses(TestCluster cluster) {
+    private static List<String> mirroredAddresses(TestCluster cluster) {
         return cluster.list(EndpointSlice.class).stream()
                 .flatMap(slice -> slice.getEndpoints().stream())
                 .flatMap(endpoint -> endpoint.getAddresses().stream())
@@ -41,20 +41,20 @@ class MirroredEndpointsTest {
 
     @Test
     void mirrorsManuallyManagedEndpoints(TestCluster cluster) throws Exception {
-        Endpoints endpoints = endpoints(cluster, "192.0.2.1");
+        Endpoints endpoints = applyEndpoints(cluster, "192.0.2.1");
         cluster.apply("apiVersion: v1\nkind: Service\nmetadata: {name: db}\nspec: {ports: [{port: 5432}]}");
-        await(cluster, List.of("192.0.2.1"));
+        awaitAddresses(cluster, List.of("192.0.2.1"));
 
-        endpoints(cluster, "192.0.2.2");
-        await(cluster, List.of("192.0.2.2"));
+        applyEndpoints(cluster, "192.0.2.2");
+        awaitAddresses(cluster, List.of("192.0.2.2"));
         assertThat(cluster.list(EndpointSlice.class)).hasSize(1);
 
         cluster.delete(endpoints);
-        await(cluster, List.of());
+        awaitAddresses(cluster, List.of());
     }
 
-    private static void await(TestCluster cluster, List<String> desired) {
+    private static void awaitAddresses(TestCluster cluster, List<String> desired) {
         Await.atMost(Duration.ofSeconds(30))
-                .untilAsserted(() -> assertThat(addresses(cluster)).isEqualTo(desired));
+                .untilAsserted(() -> assertThat(mirroredAddresses(cluster)).isEqualTo(desired));
     }
 }

@@ -12,7 +12,7 @@ import io.davit.scheduler.Scheduler;
 import io.davit.scheduler.autoscaler.CloudProvider;
 import io.davit.scheduler.autoscaler.ClusterAutoscaler;
 import io.davit.scheduler.autoscaler.NodeGroup;
-import io.davit.scheduler.autoscaler.ScaleDownTimes;
+import io.davit.scheduler.autoscaler.ScaleDownDelays;
 import io.davit.test.DavitExtension;
 import io.fabric8.kubernetes.api.model.apps.Deployment;
 import io.fabric8.kubernetes.client.KubernetesClient;
@@ -32,14 +32,14 @@ class NodePoolsTest {
     @RegisterExtension
     static final DavitExtension davit = new DavitExtension();
 
-    private static final String POOL = """
+    private static final String NODE_POOL_YAML = """
             apiVersion: v1
             kind: Node
             metadata: {name: worker, annotations: {simulated.davit.io/count: 1-3}}
             status: {capacity: {cpu: 4}}
             """;
 
-    private static final String WEB = """
+    private static final String DEPLOYMENT_YAML = """
             apiVersion: apps/v1
             kind: Deployment
             metadata: {name: web, namespace: default}
@@ -56,8 +56,8 @@ class NodePoolsTest {
     @Test
     void poolsScaleWithTheirPods() throws InterruptedException {
         KubernetesClient client = davit.client();
-        KubeletController controller =
-                KubeletController.impersonated(KubeletController.parseNodes(POOL), new SimulatedRuntime());
+        KubeletController controller = KubeletController.withImpersonation(
+                KubeletController.parseNodes(NODE_POOL_YAML), new SimulatedRuntime());
         List<Controller> controllers = new ArrayList<>(ControlPlane.controllers());
         controllers.addAll(ControlPlane.workloads());
         controllers.add(new Scheduler(Scheduler.DEFAULT_SCHEDULER_NAME));
@@ -73,14 +73,15 @@ class NodePoolsTest {
                     }
 
                     @Override
-                    public void stop(String node) {
+                    public void stopNode(String node) {
                         controller.leave(node);
                     }
                 },
-                ScaleDownTimes.DEFAULT));
+                ScaleDownDelays.DEFAULT));
         try (ControlPlane plane = ControlPlane.start(davit.running().config("admin"), controllers, clock)) {
             assertThat(plane.running()).isNotEmpty();
-            Deployment web = client.resource(client.getKubernetesSerialization().unmarshal(WEB, Deployment.class))
+            Deployment web = client.resource(
+                            client.getKubernetesSerialization().unmarshal(DEPLOYMENT_YAML, Deployment.class))
                     .create();
             advanceUntil(Duration.ofSeconds(10), () -> availableReplicas(client) == 3);
             assertThat(nodeNames(client)).containsExactly("worker1", "worker2", "worker3");

@@ -68,7 +68,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Tag("e2e")
 class PodDebuggingTest {
 
-    private static final String PODS = """
+    private static final String MANIFESTS = """
             apiVersion: v1
             kind: ConfigMap
             metadata: {name: colors}
@@ -120,14 +120,14 @@ class PodDebuggingTest {
     /** Knows how many clients are served right now. */
     private static final class CountingRuntime implements ContainerRuntime {
 
-        private final ContainerRuntime simulated = new SimulatedRuntime();
+        private final ContainerRuntime delegate = new SimulatedRuntime();
         private final AtomicInteger activeClients = new AtomicInteger();
 
         private interface Call<T> {
             T run() throws IOException, InterruptedException;
         }
 
-        private <T> T count(Call<T> call) throws IOException, InterruptedException {
+        private <T> T trackClient(Call<T> call) throws IOException, InterruptedException {
             activeClients.incrementAndGet();
             try {
                 return call.run();
@@ -138,12 +138,12 @@ class PodDebuggingTest {
 
         @Override
         public PodAccess access(ClusterView cluster) {
-            PodAccess access = simulated.access(cluster);
+            PodAccess access = delegate.access(cluster);
             return new PodAccess() {
                 @Override
                 public void streamLogs(ContainerInstance run, LogConsumer lines)
                         throws IOException, InterruptedException {
-                    count(() -> {
+                    trackClient(() -> {
                         access.streamLogs(run, lines);
                         return 0;
                     });
@@ -157,7 +157,7 @@ class PodDebuggingTest {
                 @Override
                 public int exec(ContainerInstance run, List<String> command, ExecStreams streams)
                         throws IOException, InterruptedException {
-                    return count(() -> access.exec(run, command, streams));
+                    return trackClient(() -> access.exec(run, command, streams));
                 }
 
                 @Override
@@ -169,7 +169,7 @@ class PodDebuggingTest {
                 @Override
                 public void portForward(Pod pod, int port, InputStream in, OutputStream out)
                         throws IOException, InterruptedException {
-                    count(() -> {
+                    trackClient(() -> {
                         access.portForward(pod, port, in, out);
                         return 0;
                     });
@@ -179,22 +179,22 @@ class PodDebuggingTest {
 
         @Override
         public String version() {
-            return simulated.version();
+            return delegate.version();
         }
 
         @Override
         public StartResult start(Pod pod, Container container, int attempt, Instant now) {
-            return simulated.start(pod, container, attempt, now);
+            return delegate.start(pod, container, attempt, now);
         }
 
         @Override
         public State inspect(Pod pod, Container container, ContainerStatus reported, Instant now) {
-            return simulated.inspect(pod, container, reported, now);
+            return delegate.inspect(pod, container, reported, now);
         }
 
         @Override
         public Exited stop(Pod pod, Container container, Instant asked, Instant deadline) {
-            return simulated.stop(pod, container, asked, deadline);
+            return delegate.stop(pod, container, asked, deadline);
         }
     }
 
@@ -204,11 +204,11 @@ class PodDebuggingTest {
         List<Controller> all = new ArrayList<>(ControlPlane.controllers());
         all.addAll(ControlPlane.workloads());
         all.add(new Scheduler(Scheduler.DEFAULT_SCHEDULER_NAME));
-        all.add(KubeletController.impersonated(KubeletController.defaultNodes(1), RUNTIME));
+        all.add(KubeletController.withImpersonation(KubeletController.defaultNodes(1), RUNTIME));
         all.add(new LoadBalancerController(LoopbackRange.parse("127.8.0.0/24")));
         all.add(new IngressController(LoopbackRange.parse("127.8.0.0/24")));
         controllers = ControlPlane.start(davit.running().config("admin"), all);
-        kubectl.withStdin(PODS, "apply", "-f", "-").assertSuccess();
+        kubectl.withStdin(MANIFESTS, "apply", "-f", "-").assertSuccess();
         runKubectl("wait --for=condition=Ready pod/web --timeout=60s");
         runKubectl("wait --for=jsonpath={.status.containerStatuses[0].restartCount}=1 pod/broken --timeout=60s");
     }

@@ -48,7 +48,7 @@ class RolloutBoundsTest {
             return "web-%d-%d".formatted(surge, unavailable);
         }
 
-        String deployment(String image) {
+        String deploymentYaml(String image) {
             return """
                     apiVersion: apps/v1
                     kind: Deployment
@@ -64,7 +64,7 @@ class RolloutBoundsTest {
         }
     }
 
-    private static List<Bounds> pairs() {
+    private static List<Bounds> sampleBounds() {
         List<Bounds> pairs = new ArrayList<>();
         IntStream.rangeClosed(0, REPLICAS)
                 .forEach(surge -> IntStream.rangeClosed(0, REPLICAS)
@@ -76,15 +76,15 @@ class RolloutBoundsTest {
 
     @Test
     void aRolloutRespectsMaxSurgeAndMaxUnavailable(TestCluster cluster, KubernetesClient client) throws Exception {
-        List<Bounds> pairs = pairs();
+        List<Bounds> pairs = sampleBounds();
         for (int i = 0; i < pairs.size(); i += CONCURRENCY) {
             List<Bounds> some = pairs.subList(i, Math.min(pairs.size(), i + CONCURRENCY));
             List<Deployment> all = some.stream()
-                    .map(each -> cluster.<Deployment>apply(each.deployment("web:1")))
+                    .map(each -> cluster.<Deployment>apply(each.deploymentYaml("web:1")))
                     .toList();
             all.forEach(cluster::awaitReady);
             try (WorkloadHistory workloadHistory = WorkloadHistory.from(client, cluster.namespace())) {
-                some.forEach(each -> cluster.apply(each.deployment("web:2")));
+                some.forEach(each -> cluster.apply(each.deploymentYaml("web:2")));
                 some.forEach(each -> cluster.await(
                         Deployment.class,
                         each.name(),
@@ -92,20 +92,20 @@ class RolloutBoundsTest {
                                 && it.getStatus().getReplicas() == REPLICAS
                                 && it.getStatus().getAvailableReplicas() == REPLICAS));
                 workloadHistory.awaitSynced();
-                some.forEach(each -> verify(workloadHistory, each));
+                some.forEach(each -> assertWithinBounds(workloadHistory, each));
             }
             all.forEach(cluster::delete);
         }
     }
 
-    private static void verify(WorkloadHistory workloadHistory, Bounds bounds) {
+    private static void assertWithinBounds(WorkloadHistory workloadHistory, Bounds bounds) {
         workloadHistory.replay(now -> {
             String state = "%s with seed %d at revision %d".formatted(bounds, SEED, now.revision());
             int desired = now.list(ReplicaSet.class, bounds.name()).stream()
                     .mapToInt(set -> set.getSpec().getReplicas())
                     .sum();
             assertThat(desired).as(state).isLessThanOrEqualTo(REPLICAS + bounds.surge());
-            assertThat(now.availablePods(bounds.name()))
+            assertThat(now.availablePodCount(bounds.name()))
                     .as(state)
                     .isGreaterThanOrEqualTo(REPLICAS - bounds.unavailable());
         });
@@ -117,7 +117,7 @@ class RolloutBoundsTest {
             return "drained-%d-%d".formatted(pods, minAvailable);
         }
 
-        String objects() {
+        String manifests() {
             return """
                     apiVersion: apps/v1
                     kind: Deployment
@@ -143,7 +143,7 @@ class RolloutBoundsTest {
         for (int i = 0; i < CASES / 2; i++) {
             int pods = 2 + random.nextInt(7);
             Drain drain = new Drain(pods, random.nextInt(pods));
-            cluster.awaitReady(cluster.<Deployment>apply(drain.objects()));
+            cluster.awaitReady(cluster.<Deployment>apply(drain.manifests()));
             cluster.await(
                     PodDisruptionBudget.class,
                     drain.name(),
@@ -157,7 +157,7 @@ class RolloutBoundsTest {
                 old.parallelStream().forEach(pod -> evict(client, pod));
                 old.forEach(cluster::awaitDeleted);
                 workloadHistory.awaitSynced();
-                workloadHistory.replay(now -> assertThat(now.availablePods(drain.name()))
+                workloadHistory.replay(now -> assertThat(now.availablePodCount(drain.name()))
                         .as("%s with seed %d at revision %d", drain, SEED, now.revision())
                         .isGreaterThanOrEqualTo(drain.minAvailable()));
             }

@@ -33,7 +33,7 @@ class RolloutsTest {
     @EnableAutoConfiguration
     static class WithoutOperators {}
 
-    private static Deployment deployment(TestCluster cluster, int replicas, String image) {
+    private static Deployment applyDeployment(TestCluster cluster, int replicas, String image) {
         return cluster.apply("""
                 apiVersion: apps/v1
                 kind: Deployment
@@ -75,7 +75,7 @@ class RolloutsTest {
                 .untilAsserted(() -> assertThat(scalingEvents(cluster)).hasSizeGreaterThanOrEqualTo(count));
     }
 
-    private static Optional<String> progress(Deployment deployment) {
+    private static Optional<String> progressingReason(Deployment deployment) {
         return deployment.getStatus().getConditions().stream()
                 .filter(each -> each.getType().equals("Progressing"))
                 .map(DeploymentCondition::getReason)
@@ -84,9 +84,9 @@ class RolloutsTest {
 
     @Test
     void aStalledRolloutKeepsOldPodsUntilRolledBack(TestCluster cluster) throws Exception {
-        cluster.awaitReady(deployment(cluster, 10, "web:1"));
+        cluster.awaitReady(applyDeployment(cluster, 10, "web:1"));
 
-        deployment(cluster, 10, BROKEN_IMAGE);
+        applyDeployment(cluster, 10, BROKEN_IMAGE);
         cluster.await(Deployment.class, "web", it -> it.getStatus().getUpdatedReplicas() == 5);
         cluster.awaitIdle();
         assertThat(replicasByImage(cluster)).isEqualTo(Map.of("web:1", 8, BROKEN_IMAGE, 5));
@@ -94,7 +94,7 @@ class RolloutsTest {
         assertThat(scalingEvents(cluster))
                 .containsExactlyInAnyOrder("up from 0 to 10", "up from 0 to 3", "down from 10 to 8", "up from 3 to 5");
 
-        deployment(cluster, 15, BROKEN_IMAGE);
+        applyDeployment(cluster, 15, BROKEN_IMAGE);
         cluster.await(Deployment.class, "web", it -> it.getStatus().getReplicas() == 19);
         cluster.awaitIdle();
         assertThat(replicasByImage(cluster))
@@ -105,16 +105,18 @@ class RolloutsTest {
         Deployment stuck = cluster.await(
                 Deployment.class,
                 "web",
-                it -> progress(it).filter("ProgressDeadlineExceeded"::equals).isPresent());
+                it -> progressingReason(it)
+                        .filter("ProgressDeadlineExceeded"::equals)
+                        .isPresent());
         assertThat(stuck.getStatus().getAvailableReplicas()).isEqualTo(12);
 
-        Deployment undone = cluster.awaitReady(deployment(cluster, 15, "web:1"));
+        Deployment undone = cluster.awaitReady(applyDeployment(cluster, 15, "web:1"));
         cluster.awaitIdle();
         assertThat(replicasByImage(cluster)).isEqualTo(Map.of("web:1", 15, BROKEN_IMAGE, 0));
         assertThat(undone.getMetadata().getAnnotations()).containsEntry("deployment.kubernetes.io/revision", "3");
     }
 
-    private static StatefulSet statefulSet(TestCluster cluster, int replicas, String image) {
+    private static StatefulSet applyStatefulSet(TestCluster cluster, int replicas, String image) {
         return cluster.apply("""
                 apiVersion: apps/v1
                 kind: StatefulSet
@@ -134,11 +136,11 @@ class RolloutsTest {
     }
 
     @Test
-    void aStatefulSetWaitsForItsFirstPodAndDeletesPvcsWithTheLast(TestCluster cluster) {
-        statefulSet(cluster, 3, "nowhere.invalid/db");
+    void aStatefulSetWaitsForABrokenPodAndDeletesPvcsOnScaleDown(TestCluster cluster) {
+        applyStatefulSet(cluster, 3, "nowhere.invalid/db");
         Pod broken = cluster.await(
                 Pod.class, "db-0", it -> it.getStatus().getContainerStatuses().size() == 1);
-        statefulSet(cluster, 3, "db:1");
+        applyStatefulSet(cluster, 3, "db:1");
         cluster.await(
                 StatefulSet.class,
                 "db",
@@ -156,7 +158,7 @@ class RolloutsTest {
         cluster.await(StatefulSet.class, "db", it -> it.getStatus().getAvailableReplicas() == 3);
 
         Pod last = cluster.get(Pod.class, "db-2");
-        statefulSet(cluster, 2, "db:1");
+        applyStatefulSet(cluster, 2, "db:1");
         PersistentVolumeClaim claim = cluster.await(
                 PersistentVolumeClaim.class,
                 "data-db-2",

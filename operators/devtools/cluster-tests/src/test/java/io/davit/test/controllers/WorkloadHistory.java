@@ -83,7 +83,7 @@ final class WorkloadHistory implements AutoCloseable {
     }
 
     /** How many pods were made with this value of the label {@code app}. */
-    synchronized long createdPods(String app) {
+    synchronized long createdPodCount(String app) {
         return events.values().stream()
                 .filter(event -> event.action() == Watcher.Action.ADDED && event.object() instanceof Pod)
                 .filter(event ->
@@ -92,7 +92,7 @@ final class WorkloadHistory implements AutoCloseable {
     }
 
     /** Shows each state, the oldest first. */
-    synchronized void replay(Consumer<StateAtRevision> judge) {
+    synchronized void replay(Consumer<StateAtRevision> assertion) {
         Map<String, HasMetadata> existing = new HashMap<>(initialState);
         events.forEach((revision, event) -> {
             if (event.action() == Watcher.Action.DELETED) {
@@ -100,7 +100,7 @@ final class WorkloadHistory implements AutoCloseable {
             } else {
                 existing.put(key(event.object()), event.object());
             }
-            judge.accept(new StateAtRevision(revision, existing.values()));
+            assertion.accept(new StateAtRevision(revision, existing.values()));
         });
     }
 
@@ -137,7 +137,7 @@ final class WorkloadHistory implements AutoCloseable {
         }
 
         /** How many pods are ready and stay. */
-        int availablePods(String app) {
+        int availablePodCount(String app) {
             return (int) list(Pod.class, app).stream()
                     .filter(pod -> pod.getMetadata().getDeletionTimestamp() == null)
                     .filter(pod -> pod.getStatus().getConditions().stream()

@@ -36,7 +36,7 @@ final class WriteBudget implements Leadership {
     @Override
     public void close() {}
 
-    Controller of(Controller controller) {
+    Controller wrap(Controller controller) {
         return new Controller() {
             @Override
             public String name() {
@@ -51,7 +51,7 @@ final class WriteBudget implements Leadership {
     }
 
     private Cluster limitWrites(Cluster cluster) {
-        KubernetesClient client = ClientVariant.of(cluster.client(), "leader", new LeaderWriteInterceptor(this));
+        KubernetesClient client = ClientVariant.derive(cluster.client(), "leader", new LeaderWriteInterceptor(this));
         ClusterClient api = cluster.api().through(client);
         return (Cluster) Proxy.newProxyInstance(
                 Cluster.class.getClassLoader(),

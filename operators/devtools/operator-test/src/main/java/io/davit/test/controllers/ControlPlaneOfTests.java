@@ -40,7 +40,7 @@ public final class ControlPlaneOfTests implements TestControllers {
             controllers.addAll(ControlPlane.workloads());
             controllers.add(new HpaController(HpaSettings.DEFAULT));
             controllers.add(new Scheduler(Scheduler.DEFAULT_SCHEDULER_NAME));
-            controllers.add(KubeletController.impersonated(manifests(nodes), new SimulatedRuntime()));
+            controllers.add(KubeletController.withImpersonation(nodeManifests(nodes), new SimulatedRuntime()));
             controllers.add(new LocalVolumeProvisioner());
         }
         ControlPlane started = ControlPlane.start(administrator, controllers, clock);
@@ -50,10 +50,10 @@ public final class ControlPlaneOfTests implements TestControllers {
             throw new IllegalStateException(
                     "the test cluster's controllers did not create " + String.join(", ", missing));
         }
-        return new Started(started);
+        return new RunningControlPlane(started);
     }
 
-    private static List<Node> manifests(TestNodes nodes) {
+    private static List<Node> nodeManifests(TestNodes nodes) {
         try {
             return nodes.manifests().isEmpty()
                     ? KubeletController.defaultNodes(nodes.count())
@@ -63,7 +63,7 @@ public final class ControlPlaneOfTests implements TestControllers {
         }
     }
 
-    private record Started(ControlPlane controllers) implements Running {
+    private record RunningControlPlane(ControlPlane controllers) implements Running {
 
         @Override
         @Deprecated

@@ -106,7 +106,7 @@ class ClockAdvanceTest {
         cluster.awaitDeleted(job);
     }
 
-    private static String silent(String kind, String name) {
+    private static String workloadYaml(String kind, String name) {
         return """
                 apiVersion: apps/v1
                 kind: %s
@@ -136,7 +136,7 @@ class ClockAdvanceTest {
     }
 
     /** A node whose agent says that it is well, and never comes back. */
-    private static void register(TestCluster cluster, KubernetesClient client) {
+    private static void registerNode(TestCluster cluster, KubernetesClient client) {
         cluster.apply("""
                 apiVersion: v1
                 kind: Node
@@ -164,9 +164,9 @@ class ClockAdvanceTest {
 
     @Test
     void podsOfAnUnresponsiveNodeAreEvicted(TestCluster cluster, KubernetesClient client) {
-        register(cluster, client);
-        cluster.apply(silent("Deployment", "web"));
-        cluster.apply(silent("StatefulSet", "db"));
+        registerNode(cluster, client);
+        cluster.apply(workloadYaml("Deployment", "web"));
+        cluster.apply(workloadYaml("StatefulSet", "db"));
         cluster.await(Pod.class, "db-0");
         cluster.await(Deployment.class, "web", it -> it.getStatus().getReplicas() == 1);
         Pod web = run(cluster, client, "web");

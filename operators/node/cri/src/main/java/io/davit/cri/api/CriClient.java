@@ -159,7 +159,7 @@ public final class CriClient implements AutoCloseable {
     }
 
     /** Returns containerd's configuration as JSON. Other runtimes report less or nothing. */
-    public String configuration() {
+    public String runtimeConfigJson() {
         return status(true).getInfoOrDefault("config", "{}");
     }
 
@@ -195,7 +195,7 @@ public final class CriClient implements AutoCloseable {
      */
     public List<SandboxItem> listSandboxes(String uid) {
         var request = ListPodSandboxRequest.newBuilder();
-        request.getFilterBuilder().putAllLabelSelector(selector(uid));
+        request.getFilterBuilder().putAllLabelSelector(labelSelector(uid));
         return callRuntime("ListPodSandbox", request, ListPodSandboxResponse.getDefaultInstance())
                 .getItemsList()
                 .stream()
@@ -214,7 +214,7 @@ public final class CriClient implements AutoCloseable {
      */
     public List<ContainerItem> listContainers(String uid) {
         var request = ListContainersRequest.newBuilder();
-        request.getFilterBuilder().putAllLabelSelector(selector(uid));
+        request.getFilterBuilder().putAllLabelSelector(labelSelector(uid));
         return callRuntime("ListContainers", request, ListContainersResponse.getDefaultInstance())
                 .getContainersList()
                 .stream()
@@ -224,7 +224,7 @@ public final class CriClient implements AutoCloseable {
                         item.getPodSandboxId(),
                         item.getMetadata().getName(),
                         item.getMetadata().getAttempt(),
-                        phase(item.getState()),
+                        toPhase(item.getState()),
                         item.getImageRef()))
                 .sorted(Comparator.comparingInt(ContainerItem::attempt))
                 .toList();
@@ -257,7 +257,7 @@ public final class CriClient implements AutoCloseable {
                         "ContainerStatus", idRequest(id), ContainerStatusResponse.getDefaultInstance(), TIMEOUT)
                 .map(ContainerStatusResponse::getStatus)
                 .map(status -> new ContainerDetails(
-                        phase(status.getState()),
+                        toPhase(status.getState()),
                         Instant.EPOCH.plusNanos(status.getCreatedAt()),
                         Instant.EPOCH.plusNanos(status.getStartedAt()),
                         Instant.EPOCH.plusNanos(status.getFinishedAt()),
@@ -283,22 +283,22 @@ public final class CriClient implements AutoCloseable {
 
     /** Returns the bytes in each container's writable layer, by ID. containerd measures them every ten seconds. */
     public Map<String, Long> writableLayerBytes() {
-        return listStats()
+        return listRawStats()
                 .collect(Collectors.toMap(
                         stats -> stats.getAttributes().getId(),
                         stats -> stats.getWritableLayer().getUsedBytes().getValue()));
     }
 
-    private Stream<CriProto.ContainerStats> listStats() {
+    private Stream<CriProto.ContainerStats> listRawStats() {
         var request = ListContainerStatsRequest.newBuilder();
-        request.getFilterBuilder().putAllLabelSelector(selector(""));
+        request.getFilterBuilder().putAllLabelSelector(labelSelector(""));
         return callRuntime("ListContainerStats", request, ListContainerStatsResponse.getDefaultInstance())
                 .getStatsList()
                 .stream();
     }
 
-    public List<ContainerStats> stats() {
-        return listStats()
+    public List<ContainerStats> listContainerStats() {
+        return listRawStats()
                 .filter(CriProto.ContainerStats::hasCpu)
                 .map(stats -> new ContainerStats(
                         stats.getAttributes().getId(),
@@ -338,19 +338,21 @@ public final class CriClient implements AutoCloseable {
         return streamingUrl("PortForward", idRequest(sandbox));
     }
 
-    public Optional<Image> image(String name) {
-        var response = images("ImageStatus", imageRequest(name), ImageStatusResponse.getDefaultInstance(), TIMEOUT);
-        return response.hasImage() ? Optional.of(image(response.getImage())) : Optional.empty();
+    public Optional<Image> imageStatus(String name) {
+        var response =
+                callImageService("ImageStatus", imageRequest(name), ImageStatusResponse.getDefaultInstance(), TIMEOUT);
+        return response.hasImage() ? Optional.of(toImage(response.getImage())) : Optional.empty();
     }
 
-    public List<Image> images() {
-        var response = images("ListImages", Empty.newBuilder(), ListImagesResponse.getDefaultInstance(), TIMEOUT);
-        return response.getImagesList().stream().map(CriClient::image).toList();
+    public List<Image> listImages() {
+        var response =
+                callImageService("ListImages", Empty.newBuilder(), ListImagesResponse.getDefaultInstance(), TIMEOUT);
+        return response.getImagesList().stream().map(CriClient::toImage).toList();
     }
 
     /** @param auth an {@code AuthConfig} */
-    public void pull(String name, @Nullable AuthConfig auth) {
-        images(
+    public void pullImage(String name, @Nullable AuthConfig auth) {
+        callImageService(
                 "PullImage",
                 auth == null ? imageRequest(name) : imageRequest(name).setAuth(auth),
                 EMPTY,
@@ -358,12 +360,12 @@ public final class CriClient implements AutoCloseable {
     }
 
     public void removeImage(String id) {
-        images("RemoveImage", imageRequest(id), EMPTY, TIMEOUT);
+        callImageService("RemoveImage", imageRequest(id), EMPTY, TIMEOUT);
     }
 
     /** Returns a directory on the image file system. */
     public Path imageDirectory() {
-        var all = images("ImageFsInfo", Empty.newBuilder(), ImageFsInfoResponse.getDefaultInstance(), TIMEOUT)
+        var all = callImageService("ImageFsInfo", Empty.newBuilder(), ImageFsInfoResponse.getDefaultInstance(), TIMEOUT)
                 .getImageFilesystemsList();
         return Path.of(all.isEmpty() ? "" : all.getLast().getFsId().getMountpoint());
     }
@@ -373,7 +375,7 @@ public final class CriClient implements AutoCloseable {
         grpc.close();
     }
 
-    private static Image image(CriProto.Image image) {
+    private static Image toImage(CriProto.Image image) {
         return new Image(
                 image.getId(),
                 Stream.concat(image.getRepoDigestsList().stream(), image.getRepoTagsList().stream())
@@ -383,11 +385,11 @@ public final class CriClient implements AutoCloseable {
                 image.getUsername());
     }
 
-    private static Phase phase(long number) {
+    private static Phase toPhase(long number) {
         return Phase.values()[Math.clamp(number, 0, Phase.values().length - 1)];
     }
 
-    private static Map<String, String> selector(String uid) {
+    private static Map<String, String> labelSelector(String uid) {
         return uid.isEmpty() ? Map.of(MANAGED_LABEL, "true") : Map.of(MANAGED_LABEL, "true", POD_UID_LABEL, uid);
     }
 
@@ -420,7 +422,8 @@ public final class CriClient implements AutoCloseable {
         return grpc.call(RUNTIME_SERVICE + method, request, responseType, TIMEOUT);
     }
 
-    private <R extends Message> R images(String method, Message.Builder request, R responseType, Duration timeout) {
+    private <R extends Message> R callImageService(
+            String method, Message.Builder request, R responseType, Duration timeout) {
         return grpc.call("runtime.v1.ImageService/" + method, request, responseType, timeout);
     }
 }

@@ -20,7 +20,7 @@ public final class GrpcConnection implements AutoCloseable {
     private final ManagedChannel channel;
 
     GrpcConnection(SocketAddress address) {
-        this.channel = GrpcChannels.local(address);
+        this.channel = GrpcChannels.openLocal(address);
     }
 
     /** Returns whether a server's {@code grpc.health.v1.Health} service reports {@code SERVING}. */
@@ -37,7 +37,11 @@ public final class GrpcConnection implements AutoCloseable {
         Message message = request.build();
         try {
             return GrpcCalls.call(
-                    channel, GrpcCalls.method(name, message, responseType), message, CallOptions.DEFAULT, timeout);
+                    channel,
+                    GrpcCalls.methodDescriptor(name, message, responseType),
+                    message,
+                    CallOptions.DEFAULT,
+                    timeout);
         } catch (StatusRuntimeException e) {
             CriException failure = new CriException(e);
             if (failure.isUnavailable()) {

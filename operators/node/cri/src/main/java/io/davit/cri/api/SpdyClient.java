@@ -87,14 +87,14 @@ final class SpdyClient implements AutoCloseable {
      * @param receiver receives the stream's data during {@link #receiveUntilEnd}; null to discard it
      * @return the stream for sending data; closing it half-closes the SPDY stream
      */
-    OutputStream open(Map<String, String> names, @Nullable OutputStream receiver) throws IOException {
+    OutputStream openStream(Map<String, String> streamHeaders, @Nullable OutputStream receiver) throws IOException {
         int stream = nextStreamId;
         nextStreamId += 2;
         if (receiver != null) {
             receivers.put(stream, receiver);
         }
-        headers.writeInt(names.size());
-        for (Map.Entry<String, String> header : names.entrySet()) {
+        headers.writeInt(streamHeaders.size());
+        for (Map.Entry<String, String> header : streamHeaders.entrySet()) {
             for (String text : List.of(header.getKey(), header.getValue())) {
                 headers.writeInt(text.length());
                 headers.writeBytes(text);
@@ -109,10 +109,10 @@ final class SpdyClient implements AutoCloseable {
                 .put(compressedHeaders.toByteArray())
                 .array();
         compressedHeaders.reset();
-        send(CONTROL_VERSION_3 | SYN_STREAM, 0, frame, 0, frame.length);
+        sendFrame(CONTROL_VERSION_3 | SYN_STREAM, 0, frame, 0, frame.length);
         awaitingReply.add(stream);
         while (!awaitingReply.isEmpty()) {
-            receive();
+            receiveFrame();
         }
         return new Sender(stream);
     }
@@ -121,14 +121,14 @@ final class SpdyClient implements AutoCloseable {
     void receiveUntilEnd() throws IOException {
         try {
             while (!receivers.isEmpty()) {
-                receive();
+                receiveFrame();
             }
         } catch (EOFException closed) {
             receivers.clear();
         }
     }
 
-    private void receive() throws IOException {
+    private void receiveFrame() throws IOException {
         int first = in.readInt();
         int second = in.readInt();
         byte[] payload = new byte[second & 0xff_ffff];
@@ -148,7 +148,8 @@ final class SpdyClient implements AutoCloseable {
         }
     }
 
-    private synchronized void send(int first, int flags, byte[] payload, int offset, int length) throws IOException {
+    private synchronized void sendFrame(int first, int flags, byte[] payload, int offset, int length)
+            throws IOException {
         out.writeInt(first);
         out.writeInt(flags | length);
         out.write(payload, offset, length);
@@ -170,12 +171,12 @@ final class SpdyClient implements AutoCloseable {
 
         @Override
         public void write(byte[] bytes, int offset, int length) throws IOException {
-            send(streamId, 0, bytes, offset, length);
+            sendFrame(streamId, 0, bytes, offset, length);
         }
 
         @Override
         public void close() throws IOException {
-            send(streamId, FIN, new byte[0], 0, 0);
+            sendFrame(streamId, FIN, new byte[0], 0, 0);
         }
     }
 

@@ -46,14 +46,16 @@ public final class StreamingClient {
         runSession(cri.attach(container, input, streams.tty()), streams, input);
     }
 
-    public void forward(String sandbox, int port, InputStream in, OutputStream out) throws IOException {
+    public void portForward(String sandbox, int port, InputStream in, OutputStream out) throws IOException {
         ByteArrayOutputStream error = new ByteArrayOutputStream();
         try (SpdyClient client = SpdyClient.connect(cri.portForward(sandbox), "portforward.k8s.io")) {
-            client.open(Map.of(STREAM_TYPE_HEADER, "error", "port", Integer.toString(port), "requestid", "0"), error)
+            client.openStream(
+                            Map.of(STREAM_TYPE_HEADER, "error", "port", Integer.toString(port), "requestid", "0"),
+                            error)
                     .close();
-            OutputStream data = client.open(
+            OutputStream data = client.openStream(
                     Map.of(STREAM_TYPE_HEADER, "data", "port", Integer.toString(port), "requestid", "0"), out);
-            receive(client, List.of(() -> copy(in, data)));
+            pumpStreams(client, List.of(() -> copy(in, data)));
         }
         if (error.size() > 0) {
             String message = error.toString(UTF_8);
@@ -65,24 +67,24 @@ public final class StreamingClient {
         ByteArrayOutputStream outcome = new ByteArrayOutputStream();
         try (SpdyClient client = SpdyClient.connect(url, "v4.channel.k8s.io")) {
             List<Runnable> senders = new ArrayList<>();
-            client.open(Map.of(STREAM_TYPE_HEADER, "error"), outcome);
+            client.openStream(Map.of(STREAM_TYPE_HEADER, "error"), outcome);
             if (input) {
-                OutputStream stdin = client.open(Map.of(STREAM_TYPE_HEADER, "stdin"), null);
+                OutputStream stdin = client.openStream(Map.of(STREAM_TYPE_HEADER, "stdin"), null);
                 senders.add(() -> copy(streams.in(), stdin));
             }
-            client.open(Map.of(STREAM_TYPE_HEADER, "stdout"), streams.out());
+            client.openStream(Map.of(STREAM_TYPE_HEADER, "stdout"), streams.out());
             if (streams.tty()) {
-                OutputStream sizes = client.open(Map.of(STREAM_TYPE_HEADER, "resize"), null);
-                senders.add(() -> resize(streams.terminalSize(), sizes));
+                OutputStream sizes = client.openStream(Map.of(STREAM_TYPE_HEADER, "resize"), null);
+                senders.add(() -> sendTerminalResizes(streams.terminalSize(), sizes));
             } else {
-                client.open(Map.of(STREAM_TYPE_HEADER, "stderr"), streams.err());
+                client.openStream(Map.of(STREAM_TYPE_HEADER, "stderr"), streams.err());
             }
-            receive(client, senders);
+            pumpStreams(client, senders);
         }
-        return exitCode(outcome.toByteArray());
+        return parseExitCode(outcome.toByteArray());
     }
 
-    private static void receive(SpdyClient client, List<Runnable> senders) throws IOException {
+    private static void pumpStreams(SpdyClient client, List<Runnable> senders) throws IOException {
         List<Thread> threads = senders.stream()
                 .map(Thread.ofVirtual().name("stream-input")::start)
                 .toList();
@@ -93,7 +95,7 @@ public final class StreamingClient {
         }
     }
 
-    private static int exitCode(byte[] outcome) throws IOException {
+    private static int parseExitCode(byte[] outcome) throws IOException {
         if (outcome.length == 0) {
             throw new IOException("the container runtime closed the connection");
         }
@@ -115,7 +117,7 @@ public final class StreamingClient {
         }
     }
 
-    private static void resize(Supplier<ExecStreams.Size> size, OutputStream to) {
+    private static void sendTerminalResizes(Supplier<ExecStreams.Size> size, OutputStream to) {
         try {
             for (ExecStreams.Size sent = null; ; Thread.sleep(RESIZE_INTERVAL)) {
                 ExecStreams.Size now = size.get();

@@ -24,7 +24,7 @@ public final class ProcessRunner {
     private ProcessRunner() {}
 
     /** Finds a program on the PATH or in the sbin directories, which sudo and cron may omit. */
-    public static Optional<Path> find(String name) {
+    public static Optional<Path> findExecutable(String name) {
         String path = Objects.requireNonNullElse(System.getenv("PATH"), "") + ":/usr/local/sbin:/usr/sbin:/sbin";
         return Stream.of(path.split(":"))
                 .filter(directory -> !directory.isEmpty())
@@ -78,7 +78,7 @@ public final class ProcessRunner {
         String name = command.getFirst();
         resolved.set(
                 0,
-                find(name)
+                findExecutable(name)
                         .orElseThrow(() -> new NodeException("the program " + name + " is not installed"))
                         .toString());
         try {

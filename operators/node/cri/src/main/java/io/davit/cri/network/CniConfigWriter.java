@@ -28,7 +28,7 @@ final class CniConfigWriter {
     CniConfigWriter(CriClient cri) {
         try {
             String configured =
-                    JSON.readTree(cri.configuration()).at("/cni/confDir").asText();
+                    JSON.readTree(cri.runtimeConfigJson()).at("/cni/confDir").asText();
             this.directory = Path.of(configured.isEmpty() ? "/etc/cni/net.d" : configured);
         } catch (IOException e) {
             throw NodeException.of("cannot read the runtime's configuration", e);

@@ -95,7 +95,8 @@ final class ConntrackCleaner {
             Frontend frontend = port.frontend();
             if (frontend.protocol().equals("UDP") && !frontend.six()) {
                 Set<Target> endpoints = Stream.concat(
-                                port.usableEndpoints().cluster().stream(), port.usableEndpoints().local().stream())
+                                port.usableEndpoints().clusterEndpoints().stream(),
+                                port.usableEndpoints().localEndpoints().stream())
                         .map(each -> new Target(each.address(), each.port()))
                         .collect(Collectors.toSet());
                 frontend.addresses()

@@ -41,10 +41,10 @@ final class IptablesChains {
     }
 
     /** Returns the rules by table and chain. */
-    static Map<String, Map<String, List<String>>> of(PacketFilterState state) {
+    static Map<String, Map<String, List<String>>> build(PacketFilterState state) {
         IptablesChains chains = new IptablesChains(state);
         state.ports().stream().filter(port -> !port.frontend().six()).forEach(chains::addServiceRules);
-        chains.add("raw", "PREROUTING", "-i veth+ -s " + chains.podCidrs + " -m rpfilter --invert -j DROP");
+        chains.addRules("raw", "PREROUTING", "-i veth+ -s " + chains.podCidrs + " -m rpfilter --invert -j DROP");
         chains.addNatRules();
         chains.addFilterRules(state);
         state.isolatedPods()
@@ -60,7 +60,7 @@ final class IptablesChains {
                 table = line.substring(1);
             } else {
                 String[] words = line.replace("KUBE-", PREFIX).split(" ", 3);
-                add(table, words[1].substring(PREFIX.length()), adapt(words[2]));
+                addRules(table, words[1].substring(PREFIX.length()), adaptKubeProxyRule(words[2]));
             }
         }
     }
@@ -69,7 +69,7 @@ final class IptablesChains {
      * Adapts a kube-proxy rule: kube-proxy assumes a single pod CIDR, and iptables cannot negate several. Rejects with
      * a TCP reset, which unlike ICMP is not rate-limited.
      */
-    private String adapt(String rule) {
+    private String adaptKubeProxyRule(String rule) {
         String fromOthers = "! -s " + RuleFormat.PODS + " ";
         if (rule.startsWith(fromOthers)) {
             return rule.substring(fromOthers.length()) + "-OTHERS";
@@ -79,18 +79,18 @@ final class IptablesChains {
     }
 
     private void addNatRules() {
-        add("nat", "PREROUTING", "-j DAVIT-SERVICES");
-        add("nat", "OUTPUT", "-j DAVIT-SERVICES");
-        add("nat", "SERVICES", "! -d 127.0.0.0/8 -m addrtype --dst-type LOCAL -j DAVIT-NODEPORTS");
-        add("nat", "NODEPORTS");
-        add("nat", "MARK-MASQ", "-j MARK --set-xmark " + MASQUERADE_MARK);
-        add("nat", "MARK-MASQ-OTHERS", "-s " + podCidrs + " -j RETURN", "-j DAVIT-MARK-MASQ");
-        add(
+        addRules("nat", "PREROUTING", "-j DAVIT-SERVICES");
+        addRules("nat", "OUTPUT", "-j DAVIT-SERVICES");
+        addRules("nat", "SERVICES", "! -d 127.0.0.0/8 -m addrtype --dst-type LOCAL -j DAVIT-NODEPORTS");
+        addRules("nat", "NODEPORTS");
+        addRules("nat", "MARK-MASQ", "-j MARK --set-xmark " + MASQUERADE_MARK);
+        addRules("nat", "MARK-MASQ-OTHERS", "-s " + podCidrs + " -j RETURN", "-j DAVIT-MARK-MASQ");
+        addRules(
                 "nat",
                 "MASQUERADE",
                 "-j MARK --set-xmark 0x0/" + NftablesRuleset.MASQUERADE_MARK,
                 "-j MASQUERADE --random-fully");
-        add(
+        addRules(
                 "nat",
                 "POSTROUTING",
                 "-m mark --mark " + MASQUERADE_MARK + " -j DAVIT-MASQUERADE",
@@ -101,17 +101,17 @@ final class IptablesChains {
     private void addFilterRules(PacketFilterState state) {
         String established = "-m conntrack --ctstate ESTABLISHED,RELATED -j RETURN";
         String external = "! -d 127.0.0.0/8 -j DAVIT-EXTERNAL-SERVICES";
-        add("filter", "INPUT", established, "-d " + state.gateway() + " ! -i lo -j DAVIT-PODS-ONLY", external);
-        add("filter", "OUTPUT", established, external);
-        add("filter", "FORWARD", established, external);
+        addRules("filter", "INPUT", established, "-d " + state.gateway() + " ! -i lo -j DAVIT-PODS-ONLY", external);
+        addRules("filter", "OUTPUT", established, external);
+        addRules("filter", "FORWARD", established, external);
         for (String hook : List.of("INPUT", "OUTPUT", "FORWARD")) {
-            add("filter", hook, "-j DAVIT-PROXY-FIREWALL", "-j DAVIT-SERVICES");
+            addRules("filter", hook, "-j DAVIT-PROXY-FIREWALL", "-j DAVIT-SERVICES");
         }
-        state.foreignPodIps().forEach(address -> add("filter", "PODS-ONLY", "-s " + address + " -j RETURN"));
-        add("filter", "PODS-ONLY", "-s " + podCidrs + " -j RETURN", "-j DROP");
-        add("filter", "REJECT", "-p tcp -j REJECT --reject-with tcp-reset", "-j REJECT");
-        List.of("SERVICES", "EXTERNAL-SERVICES", "PROXY-FIREWALL").forEach(chain -> add("filter", chain));
-        state.clusterIps().forEach(address -> add("filter", "SERVICES", "-d " + address + " -j DAVIT-REJECT"));
+        state.foreignPodIps().forEach(address -> addRules("filter", "PODS-ONLY", "-s " + address + " -j RETURN"));
+        addRules("filter", "PODS-ONLY", "-s " + podCidrs + " -j RETURN", "-j DROP");
+        addRules("filter", "REJECT", "-p tcp -j REJECT --reject-with tcp-reset", "-j REJECT");
+        List.of("SERVICES", "EXTERNAL-SERVICES", "PROXY-FIREWALL").forEach(chain -> addRules("filter", chain));
+        state.clusterIps().forEach(address -> addRules("filter", "SERVICES", "-d " + address + " -j DAVIT-REJECT"));
     }
 
     /**
@@ -127,23 +127,23 @@ final class IptablesChains {
                         .number()
                         .toString(16) + "-";
         int part = 0;
-        add("filter", "FORWARD", (ingress ? "-d " : "-s ") + address + " -j " + PREFIX + name + part);
-        add("filter", name + part, peer + address + " -j RETURN");
+        addRules("filter", "FORWARD", (ingress ? "-d " : "-s ") + address + " -j " + PREFIX + name + part);
+        addRules("filter", name + part, peer + address + " -j RETURN");
         for (AllowedTraffic each : allowed) {
-            String peers = ipv4(each.peers());
-            String except = ipv4(each.except());
+            String peers = joinIpv4Addresses(each.peers());
+            String except = joinIpv4Addresses(each.except());
             if (peers.isEmpty()) {
                 continue;
             }
             String allow = peer + peers + portMatch(each) + " -j RETURN";
             if (except.isEmpty()) {
-                add("filter", name + part, allow);
+                addRules("filter", name + part, allow);
             } else {
                 String next = "-g " + PREFIX + name + (part + 1);
-                add("filter", name + part++, peer + except + " " + next, allow, next);
+                addRules("filter", name + part++, peer + except + " " + next, allow, next);
             }
         }
-        add("filter", name + part, "-j DROP");
+        addRules("filter", name + part, "-j DROP");
     }
 
     private static String portMatch(AllowedTraffic allowedTraffic) {
@@ -154,12 +154,12 @@ final class IptablesChains {
                         .formatted(protocol, protocol, allowedTraffic.firstPort(), allowedTraffic.lastPort());
     }
 
-    private static String ipv4(Collection<String> addresses) {
+    private static String joinIpv4Addresses(Collection<String> addresses) {
         return addresses.stream().filter(each -> !each.contains(":")).sorted().collect(Collectors.joining(","));
     }
 
     /** Appends rules to a chain, whose name is given without the prefix. */
-    private void add(String table, String chain, String... rules) {
+    private void addRules(String table, String chain, String... rules) {
         tables.computeIfAbsent(table, any -> new LinkedHashMap<>())
                 .computeIfAbsent(PREFIX + chain, any -> new ArrayList<>())
                 .addAll(List.of(rules));

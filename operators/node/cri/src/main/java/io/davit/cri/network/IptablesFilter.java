@@ -25,7 +25,7 @@ final class IptablesFilter implements PacketFilter {
 
     @Override
     public void apply(PacketFilterState state) {
-        Map<String, Map<String, List<String>>> desired = IptablesChains.of(state);
+        Map<String, Map<String, List<String>>> desired = IptablesChains.build(state);
         if (!desired.equals(appliedChains)) {
             appliedChains = null;
             restore(desired);
@@ -35,7 +35,7 @@ final class IptablesFilter implements PacketFilter {
 
     @Override
     public void invalidateIfFlushed() {
-        Map<String, List<String>> existing = byTable(ProcessRunner.run(IPTABLES_SAVE));
+        Map<String, List<String>> existing = splitByTable(ProcessRunner.run(IPTABLES_SAVE));
         IptablesChains.HOOKS.forEach((table, hooks) -> {
             if (!hooks.stream()
                     .allMatch(hook -> existing.getOrDefault(table, List.of()).contains("-A " + jumpRule(hook)))) {
@@ -45,7 +45,7 @@ final class IptablesFilter implements PacketFilter {
     }
 
     private static void restore(Map<String, Map<String, List<String>>> desired) {
-        String script = script(desired, ProcessRunner.run(IPTABLES_SAVE));
+        String script = restoreScript(desired, ProcessRunner.run(IPTABLES_SAVE));
         if (!script.isEmpty()) {
             ProcessRunner.runWithInput(script, IPTABLES_RESTORE, "--noflush", "--wait");
         }
@@ -56,12 +56,12 @@ final class IptablesFilter implements PacketFilter {
      *
      * @param saved the current output of {@code iptables-save}
      */
-    static String script(Map<String, Map<String, List<String>>> desired, String saved) {
-        Map<String, List<String>> existing = byTable(saved);
+    static String restoreScript(Map<String, Map<String, List<String>>> desired, String saved) {
+        Map<String, List<String>> existing = splitByTable(saved);
         List<String> script = new ArrayList<>();
         IptablesChains.HOOKS.forEach((table, hooks) -> {
-            List<String> lines =
-                    changes(hooks, desired.getOrDefault(table, Map.of()), existing.getOrDefault(table, List.of()));
+            List<String> lines = restoreCommands(
+                    hooks, desired.getOrDefault(table, Map.of()), existing.getOrDefault(table, List.of()));
             if (!lines.isEmpty()) {
                 script.add("*" + table);
                 script.addAll(lines);
@@ -75,7 +75,8 @@ final class IptablesFilter implements PacketFilter {
      * Returns the commands for one table. Declaring a chain creates or flushes it, and only an empty chain can be
      * deleted.
      */
-    private static List<String> changes(Set<String> hooks, Map<String, List<String>> desired, List<String> existing) {
+    private static List<String> restoreCommands(
+            Set<String> hooks, Map<String, List<String>> desired, List<String> existing) {
         List<String> stale = existing.stream()
                 .filter(line -> line.startsWith(":" + IptablesChains.PREFIX))
                 .map(line -> line.substring(1, line.indexOf(' ')))
@@ -98,7 +99,7 @@ final class IptablesFilter implements PacketFilter {
         return hook + " -j " + IptablesChains.PREFIX + hook;
     }
 
-    private static Map<String, List<String>> byTable(String saved) {
+    private static Map<String, List<String>> splitByTable(String saved) {
         Map<String, List<String>> tables = new HashMap<>();
         List<String> table = new ArrayList<>();
         for (String line : saved.lines().toList()) {

@@ -7,7 +7,7 @@ import org.jspecify.annotations.Nullable;
 /** Programs a {@link NftablesRuleset} into the kernel. Each update is one transaction. */
 final class NftablesFilter implements PacketFilter {
 
-    private @Nullable NftablesRuleset applied;
+    private @Nullable NftablesRuleset appliedRuleset;
 
     static void remove() {
         ProcessRunner.runWithInput(
@@ -23,11 +23,11 @@ final class NftablesFilter implements PacketFilter {
         state.ports().forEach(services::add);
         NftablesRuleset desired = new NftablesRuleset(state, services);
         state.isolatedPods().forEach(desired::addPolicyRules);
-        if (!desired.isSameAs(applied)) {
-            NftablesRuleset before = applied;
-            applied = null; // after a failure the entire table is replaced
-            ProcessRunner.runWithInput(desired.script(before), "nft", "-f", "-");
-            applied = desired;
+        if (!desired.isSameAs(appliedRuleset)) {
+            NftablesRuleset before = appliedRuleset;
+            appliedRuleset = null; // after a failure the entire table is replaced
+            ProcessRunner.runWithInput(desired.updateScript(before), "nft", "-f", "-");
+            appliedRuleset = desired;
         }
     }
 
@@ -37,7 +37,7 @@ final class NftablesFilter implements PacketFilter {
                 .lines()
                 .toList()
                 .contains("table " + NftablesRuleset.TABLE)) {
-            applied = null;
+            appliedRuleset = null;
         }
     }
 }

@@ -111,8 +111,8 @@ final class NftablesRuleset {
     }
 
     private static Optional<String> rule(String peer, AllowedTraffic allowedTraffic) {
-        String peers = ipv4(allowedTraffic.peers());
-        String except = ipv4(allowedTraffic.except());
+        String peers = joinIpv4Addresses(allowedTraffic.peers());
+        String except = joinIpv4Addresses(allowedTraffic.except());
         StringBuilder rule = new StringBuilder(peer + "{ " + peers + " } ");
         if (!except.isEmpty()) {
             rule.append(peer).append("!= { ").append(except).append(" } ");
@@ -129,7 +129,7 @@ final class NftablesRuleset {
         return peers.isEmpty() ? Optional.empty() : Optional.of(rule + "return");
     }
 
-    private static String ipv4(Set<String> addresses) {
+    private static String joinIpv4Addresses(Set<String> addresses) {
         return addresses.stream().filter(each -> !each.contains(":")).sorted().collect(Collectors.joining(", "));
     }
 
@@ -139,7 +139,7 @@ final class NftablesRuleset {
      *
      * @param before the current ruleset, or null to replace the entire table
      */
-    String script(@Nullable NftablesRuleset before) {
+    String updateScript(@Nullable NftablesRuleset before) {
         StringBuilder script = new StringBuilder("add table " + TABLE + "\n");
         script.append(before == null ? "delete" : "flush").append(" table " + TABLE + "\n");
         Set<String> old = before == null ? Set.of() : before.objects.keySet();

@@ -43,7 +43,7 @@ public final class NodeIpamController implements Controller {
                 if (node.getSpec().getPodCIDR() == null) {
                     nextFreeCidr(nodes.all())
                             .ifPresentOrElse(
-                                    block -> nodes.wrote(assign(cluster.api(), node, block)),
+                                    block -> nodes.wrote(assignPodCidr(cluster.api(), node, block)),
                                     () -> cluster.events()
                                             .from(name())
                                             .warning(
@@ -67,7 +67,7 @@ public final class NodeIpamController implements Controller {
                 .findFirst();
     }
 
-    private Node assign(ClusterClient api, Node node, String block) {
+    private Node assignPodCidr(ClusterClient api, Node node, String block) {
         ObjectNode patch = JsonNodeFactory.instance.objectNode();
         patch.putObject("spec").put("podCIDR", block).putArray("podCIDRs").add(block);
         return api.merge(Node.class, node.getMetadata(), patch, name());

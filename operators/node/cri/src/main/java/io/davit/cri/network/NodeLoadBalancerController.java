@@ -48,7 +48,7 @@ public final class NodeLoadBalancerController implements Controller {
         return key -> {
             List<String> addresses = nodes.all().stream()
                     .filter(NodeLoadBalancerController::isEligible)
-                    .flatMap(node -> IpAddresses.of(node).stream().limit(1))
+                    .flatMap(node -> IpAddresses.ipsOf(node).stream().limit(1))
                     .toList();
             Map<String, String> owners = new HashMap<>();
             reservedPorts.forEach(port -> owners.put(port + "/TCP", "the node itself"));

@@ -69,7 +69,7 @@ public final class NodeNetwork implements AutoCloseable {
     private final Cluster cluster;
     private final NodeSettings settings;
     private final CriClient cri;
-    private final PacketFilter syncPacketFilter = PacketFilter.detect();
+    private final PacketFilter packetFilter = PacketFilter.detect();
     private final ConntrackCleaner conntrack = new ConntrackCleaner();
     private final Consumer<InetSocketAddress> onRelayAddress;
     private final NetworkInformers informers;
@@ -124,7 +124,7 @@ public final class NodeNetwork implements AutoCloseable {
     }
 
     /** Blocks until a new sandbox has its NetworkPolicies and access to DNS, so that no container runs without them. */
-    public void admit(Pod pod, String address) {
+    public void awaitPodNetwork(Pod pod, String address) {
         String uid = pod.getMetadata().getUid();
         if (!address.equals(podAddresses.put(uid, address)) && (policies.size() > 0 || isFromOtherPlugin(address))) {
             try {
@@ -169,7 +169,7 @@ public final class NodeNetwork implements AutoCloseable {
                 invalidateLostState();
             }
             syncRoutes(network);
-            filter(network, node);
+            syncPacketFilter(network, node);
             notReadyReason = "";
         } catch (NodeException e) {
             notReadyReason = String.valueOf(e.getMessage());
@@ -206,7 +206,7 @@ public final class NodeNetwork implements AutoCloseable {
     private void invalidateLostState() {
         lastCheck = cluster.now();
         routes = null;
-        syncPacketFilter.invalidateIfFlushed();
+        packetFilter.invalidateIfFlushed();
         conntrack.requestRecheck();
     }
 
@@ -215,7 +215,7 @@ public final class NodeNetwork implements AutoCloseable {
         for (Node other : network.nodes()) {
             Cidr range = podCidr(other);
             if (range != null && !other.getMetadata().getName().equals(settings.name())) {
-                IpAddresses.of(other).stream()
+                IpAddresses.ipsOf(other).stream()
                         .filter(NodeNetwork::isV4)
                         .findFirst()
                         .ifPresent(address -> desired.put(range.toString(), address));
@@ -227,12 +227,12 @@ public final class NodeNetwork implements AutoCloseable {
         }
     }
 
-    private void filter(NetworkState network, Node node) {
+    private void syncPacketFilter(NetworkState network, Node node) {
         NodeRules rules = new NodeRules(network, Viewpoint.of(node));
         List<PortRules> ports = new ArrayList<>();
         Set<String> clusterIps = new TreeSet<>();
         for (Service service : network.services()) {
-            rules.of(Key.of(service)).forEach(port -> ports.add(withRelay(port)));
+            rules.forService(Key.of(service)).forEach(port -> ports.add(withRelay(port)));
             IpAddresses.clusterIps(service).stream().filter(NodeNetwork::isV4).forEach(clusterIps::add);
         }
         List<String> ranges = network.nodes().stream()
@@ -246,7 +246,7 @@ public final class NodeNetwork implements AutoCloseable {
                 .distinct()
                 .sorted()
                 .toList();
-        syncPacketFilter.apply(new PacketFilterState(
+        packetFilter.apply(new PacketFilterState(
                 gateway, ranges, others, clusterIps, ports, policies.size() > 0 ? isolatedPods(network) : Map.of()));
         conntrack.clean(ports);
     }
@@ -262,7 +262,7 @@ public final class NodeNetwork implements AutoCloseable {
             for (Pod pod : pods) {
                 if (settings.name().equals(pod.getSpec().getNodeName())) {
                     AllowedTraffic.of(pod, direction, pods, network)
-                            .ifPresent(allowed -> IpAddresses.of(pod).stream()
+                            .ifPresent(allowed -> IpAddresses.ipsOf(pod).stream()
                                     .filter(NodeNetwork::isV4)
                                     .forEach(address -> isolated.put(address, allowed)));
                 }
@@ -274,7 +274,7 @@ public final class NodeNetwork implements AutoCloseable {
 
     private Pod withAddress(Pod pod) {
         String address = podAddresses.get(pod.getMetadata().getUid());
-        return address == null || IpAddresses.of(pod).contains(address)
+        return address == null || IpAddresses.ipsOf(pod).contains(address)
                 ? pod
                 : new PodBuilder(pod)
                         .editOrNewStatus()
@@ -287,7 +287,7 @@ public final class NodeNetwork implements AutoCloseable {
     /** Adds the relay as the endpoint of an API server on loopback, which publishes no other. */
     private PortRules withRelay(PortRules port) {
         if (!port.frontend().key().equals(API_SERVER)
-                || port.usableEndpoints().cluster().stream()
+                || port.usableEndpoints().clusterEndpoints().stream()
                         .anyMatch(each -> !each.address().equals(gateway))) {
             return port;
         }

@@ -9,7 +9,8 @@ sealed interface PacketFilter permits NftablesFilter, IptablesFilter {
     /** Returns the nftables backend, or the iptables backend if {@code nft} or kernel support is missing. */
     static PacketFilter detect() {
         return succeeds("nft", "list", "tables")
-                        || ProcessRunner.find(IptablesFilter.IPTABLES_RESTORE).isEmpty()
+                        || ProcessRunner.findExecutable(IptablesFilter.IPTABLES_RESTORE)
+                                .isEmpty()
                 ? new NftablesFilter()
                 : new IptablesFilter();
     }

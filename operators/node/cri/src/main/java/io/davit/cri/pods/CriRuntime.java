@@ -41,7 +41,7 @@ public final class CriRuntime implements ContainerRuntime, AutoCloseable {
     private final CriClient cri;
     private final String version;
     private final PulledImages pulledImages;
-    private final CriAccess access;
+    private final CriPodAccess access;
     private final PodLifecycleEventGenerator generator;
     private final Map<Owner, RunningPod> pods = new ConcurrentHashMap<>();
 
@@ -56,7 +56,7 @@ public final class CriRuntime implements ContainerRuntime, AutoCloseable {
         this.cri = node.cri();
         this.version = cri.version();
         this.pulledImages = new PulledImages(node.settings().directory().resolve("pulled"), cri);
-        this.access = new CriAccess(cri, node.cluster()::now);
+        this.access = new CriPodAccess(cri, node.cluster()::now);
         this.generator = new PodLifecycleEventGenerator(
                 cri, this::trackAndEnqueue, () -> knownPods.forEach(this::trackAndEnqueue));
         knownPods.addAll(node.directory().owners());
@@ -101,17 +101,18 @@ public final class CriRuntime implements ContainerRuntime, AutoCloseable {
 
     @Override
     public SandboxState ensureSandbox(Pod pod, String proposed) {
-        return of(pod).ensureSandbox(pod);
+        return runningPod(pod).ensureSandbox(pod);
     }
 
     @Override
     public boolean isInSandbox(Pod pod, ContainerStatus reported) {
-        return reported.getContainerID() != null && of(pod).isInSandbox(stripRuntimePrefix(reported.getContainerID()));
+        return reported.getContainerID() != null
+                && runningPod(pod).isInSandbox(stripRuntimePrefix(reported.getContainerID()));
     }
 
     @Override
     public StartResult start(Pod pod, Container container, int attempt, Instant now) {
-        StartResult start = of(pod).start(pod, container, attempt, now);
+        StartResult start = runningPod(pod).start(pod, container, attempt, now);
         if (start instanceof Started
                 && (!"Always".equals(pod.getSpec().getRestartPolicy())
                         || pod.getSpec().getInitContainers().contains(container))) {
@@ -122,23 +123,26 @@ public final class CriRuntime implements ContainerRuntime, AutoCloseable {
 
     @Override
     public State inspect(Pod pod, Container container, ContainerStatus reported, Instant now) {
-        return of(pod).inspect(pod, container, reported, now);
+        return runningPod(pod).inspect(pod, container, reported, now);
     }
 
     @Override
     public Exited stop(Pod pod, Container container, Instant requestedAt, Instant deadline) {
-        return of(pod).stop(pod, container, containerId(pod, container), deadline);
+        return runningPod(pod).stop(pod, container, containerId(pod, container), deadline);
     }
 
     @Override
     public void startPreStop(Pod pod, Container container, Instant deadline) {
-        of(pod).runningContainer(pod, container, containerId(pod, container))
+        runningPod(pod)
+                .runningContainer(pod, container, containerId(pod, container))
                 .startPreStop("Stopping container " + container.getName(), deadline);
     }
 
     /** Stops a container gracefully, so that its restart policy starts it again. */
     void restart(Pod pod, Container container, String message) {
-        of(pod).runningContainer(pod, container, containerId(pod, container)).restart(message, null);
+        runningPod(pod)
+                .runningContainer(pod, container, containerId(pod, container))
+                .restart(message, null);
     }
 
     /** Removes all unused images that the agent pulled. */
@@ -173,16 +177,16 @@ public final class CriRuntime implements ContainerRuntime, AutoCloseable {
      * Kills the remaining containers of a terminated pod and releases its address and volumes. Its logs and writable
      * layers are kept, unless it was evicted.
      */
-    public void finish(Pod pod) throws IOException {
+    public void cleanUpTerminatedPod(Pod pod) throws IOException {
         Owner owner = Owner.of(pod);
         knownPods.add(owner);
         if (!finishedPods.contains(owner)) {
             forget(owner);
             cri.listSandboxes(owner.uid()).forEach(sandbox -> cri.stopSandbox(sandbox.id()));
-            Mounts.remove(node.directory().of(owner).resolve("subpaths"));
-            Mounts.remove(node.directory().of(owner).resolve("volumes"));
+            Mounts.remove(node.directory().podDirectory(owner).resolve("subpaths"));
+            Mounts.remove(node.directory().podDirectory(owner).resolve("volumes"));
             if (TerminationReason.isEviction(pod.getStatus().getReason())) {
-                remove(cri, node.directory(), owner);
+                removePod(cri, node.directory(), owner);
             }
             finishedPods.add(owner);
         }
@@ -197,7 +201,7 @@ public final class CriRuntime implements ContainerRuntime, AutoCloseable {
         for (Owner owner : List.copyOf(knownPods)) {
             if (owner.pod().equals(name) && !owner.uid().equals(current)) {
                 forget(owner);
-                remove(cri, node.directory(), owner);
+                removePod(cri, node.directory(), owner);
                 knownPods.remove(owner);
                 finishedPods.remove(owner);
             }
@@ -205,7 +209,7 @@ public final class CriRuntime implements ContainerRuntime, AutoCloseable {
     }
 
     /** Removes a pod's containers, sandboxes, mounts and files. */
-    public static void remove(CriClient cri, NodeDirectory directory, Owner owner) throws IOException {
+    public static void removePod(CriClient cri, NodeDirectory directory, Owner owner) throws IOException {
         cri.listContainers(owner.uid()).stream()
                 .filter(each -> each.phase() == CriClient.Phase.RUNNING)
                 .forEach(each -> cri.stopContainer(each.id(), ORPHAN_GRACE_SECONDS));
@@ -215,7 +219,7 @@ public final class CriRuntime implements ContainerRuntime, AutoCloseable {
         }
         cri.listContainers(owner.uid()).forEach(each -> cri.removeContainer(each.id()));
         PodLogs.removeAll(owner);
-        Mounts.remove(directory.of(owner));
+        Mounts.remove(directory.podDirectory(owner));
     }
 
     private void forget(Owner owner) {
@@ -223,7 +227,7 @@ public final class CriRuntime implements ContainerRuntime, AutoCloseable {
         node.network().release(owner.uid());
     }
 
-    private RunningPod of(Pod pod) {
+    private RunningPod runningPod(Pod pod) {
         Owner owner = Owner.of(pod);
         boolean isNew = knownPods.add(owner);
         return pods.computeIfAbsent(
@@ -241,8 +245,10 @@ public final class CriRuntime implements ContainerRuntime, AutoCloseable {
             if (container.phase() == CriClient.Phase.RUNNING) {
                 Path file = Path.of(container.name(), container.attempt() + ".log");
                 // A container that an earlier release started still logs to the pod's directory.
-                Path legacy =
-                        node.directory().of(container.owner()).resolve("logs").resolve(file);
+                Path legacy = node.directory()
+                        .podDirectory(container.owner())
+                        .resolve("logs")
+                        .resolve(file);
                 boolean isLegacy = Files.exists(legacy) || Files.exists(new CriLogFile(legacy).rotatedPath());
                 new CriLogFile(
                                 isLegacy
@@ -257,12 +263,12 @@ public final class CriRuntime implements ContainerRuntime, AutoCloseable {
         void run() throws IOException;
     }
 
-    private void runPeriodically(String description, HousekeepingTask chore) {
+    private void runPeriodically(String description, HousekeepingTask task) {
         var _ = executor.submit(() -> {
             while (true) {
                 Thread.sleep(HOUSEKEEPING_INTERVAL);
                 try {
-                    chore.run();
+                    task.run();
                 } catch (CriException e) {
                     LOG.debug("Could not {}: {}", description, e.getMessage());
                 } catch (IOException | RuntimeException e) {

@@ -45,7 +45,7 @@ public final class DiskUsage {
         return new DiskUsage(node, path -> device(path).equals(nodeDevice));
     }
 
-    public EphemeralStorage of(Pod pod) {
+    public EphemeralStorage measure(Pod pod) {
         Map<String, Long> containers = sizes(
                 PodLogs.directory(Owner.of(pod)),
                 PodContainers.initAndAppContainers(pod).map(Container::getName));
@@ -60,7 +60,8 @@ public final class DiskUsage {
                 .filter(volume -> volume.getEmptyDir() != null
                         && !"Memory".equals(volume.getEmptyDir().getMedium()))
                 .map(Volume::getName);
-        return new EphemeralStorage(containers, sizes(node.directory().of(pod).resolve("volumes"), volumes));
+        return new EphemeralStorage(
+                containers, sizes(node.directory().podDirectory(pod).resolve("volumes"), volumes));
     }
 
     /**

@@ -68,7 +68,7 @@ final class ImagePuller {
         boolean fresh = consumeCompleted(name);
         Optional<CriClient.Image> existing = policy.equals("Always") && !fresh
                 ? Optional.empty()
-                : node.cri().image(name);
+                : node.cri().imageStatus(name);
         if (existing.isPresent()) {
             if (!fresh) {
                 events.accept(Map.entry(
@@ -110,10 +110,10 @@ final class ImagePuller {
         events.normal("Pulling", "Pulling image \"%s\"".formatted(name));
         PullState result = new Done();
         try {
-            Optional<String> before = node.cri().image(name).map(CriClient.Image::id);
+            Optional<String> before = node.cri().imageStatus(name).map(CriClient.Image::id);
             pullWithCredentials(name, credentials(pod, name));
             CriClient.Image image = node.cri()
-                    .image(name)
+                    .imageStatus(name)
                     .orElseThrow(() -> new NodeException("the runtime does not list the image that it has pulled"));
             if (!before.equals(Optional.of(image.id()))) {
                 pulledImages.add(image.id());
@@ -176,13 +176,13 @@ final class ImagePuller {
     /** Tries each of the credentials in turn. The pull is anonymous only if there are none. */
     private void pullWithCredentials(String name, List<AuthConfig> credentials) {
         if (credentials.isEmpty()) {
-            node.cri().pull(name, null);
+            node.cri().pullImage(name, null);
             return;
         }
         Set<String> errors = new LinkedHashSet<>();
         for (AuthConfig each : credentials) {
             try {
-                node.cri().pull(name, each);
+                node.cri().pullImage(name, each);
                 return;
             } catch (CriException e) {
                 errors.add(String.valueOf(e.getMessage()));

@@ -44,13 +44,13 @@ final class PodConfigs {
     private final Pod pod;
     private final NodeContext node;
     private final Path directory;
-    private final SecurityContextMapper security;
+    private final SecurityContextMapper securityContextMapper;
 
     PodConfigs(Pod pod, NodeContext node) {
         this.pod = pod;
         this.node = node;
-        this.directory = node.directory().of(pod);
-        this.security =
+        this.directory = node.directory().podDirectory(pod);
+        this.securityContextMapper =
                 new SecurityContextMapper(pod, node.settings().directory().resolve("seccomp"));
     }
 
@@ -79,11 +79,11 @@ final class PodConfigs {
                 .addAllOptions(resolver.options());
         config.getLinuxBuilder()
                 .setCgroupParent(node.cgroupParent())
-                .setSecurityContext(security.ofSandbox())
-                .putAllSysctls(security.sysctls());
+                .setSecurityContext(securityContextMapper.forSandbox())
+                .putAllSysctls(securityContextMapper.sysctls());
         DestinationPort.containerPorts(pod)
                 .filter(port -> port.getHostPort() != null)
-                .forEach(port -> config.addPortMappings(portMapping(port)));
+                .forEach(port -> config.addPortMappings(toPortMapping(port)));
         return config.build();
     }
 
@@ -94,8 +94,8 @@ final class PodConfigs {
         Map<String, String> labels = new TreeMap<>(Owner.of(pod).labels());
         labels.put("io.kubernetes.container.name", container.getName());
         var linux = LinuxContainerConfig.newBuilder()
-                .setResources(resources(container))
-                .setSecurityContext(security.of(container, image, targetContainer(container)));
+                .setResources(linuxResources(container))
+                .setSecurityContext(securityContextMapper.forContainer(container, image, targetContainer(container)));
         var config = ContainerConfig.newBuilder()
                 .addAllCommand(
                         container.getCommand().stream().map(environment::expand).toList())
@@ -137,7 +137,7 @@ final class PodConfigs {
                 throw new NodeException("subPath \"" + subPath + "\" must be a relative path without '..'");
             }
             PodVolumes.MountSource source =
-                    volumes.source(pod, mount.getName(), subPath, container.getName() + "/" + mounts.size());
+                    volumes.mountSource(pod, mount.getName(), subPath, container.getName() + "/" + mounts.size());
             String path = mount.getMountPath().startsWith("/") ? mount.getMountPath() : "/" + mount.getMountPath();
             int propagation =
                     List.of("HostToContainer", "Bidirectional").indexOf(String.valueOf(mount.getMountPropagation()))
@@ -171,14 +171,14 @@ final class PodConfigs {
         return List.copyOf(mounts.values());
     }
 
-    private static Mount.Builder mount(String inside, Path outside, boolean readOnly) {
+    private static Mount.Builder mount(String containerPath, Path hostPath, boolean readOnly) {
         return Mount.newBuilder()
-                .setContainerPath(inside)
-                .setHostPath(outside.toString())
+                .setContainerPath(containerPath)
+                .setHostPath(hostPath.toString())
                 .setReadonly(readOnly);
     }
 
-    private static PortMapping.Builder portMapping(ContainerPort port) {
+    private static PortMapping.Builder toPortMapping(ContainerPort port) {
         return PortMapping.newBuilder()
                 .setProtocol(List.of("TCP", "UDP", "SCTP").indexOf(DestinationPort.protocol(port)))
                 .setContainerPort(port.getContainerPort())
@@ -198,15 +198,15 @@ final class PodConfigs {
     }
 
     /** Returns the {@code LinuxContainerResources}. Pod-level limits apply to each container that has none. */
-    LinuxContainerResources.Builder resources(Container container) {
+    LinuxContainerResources.Builder linuxResources(Container container) {
         ResourceRequirements containerResources =
                 Objects.requireNonNullElseGet(container.getResources(), ResourceRequirements::new);
-        Map<String, Long> requests = PodRequests.amounts(containerResources.getRequests());
-        Map<String, Long> limits = new HashMap<>(PodRequests.amounts(
+        Map<String, Long> requests = PodRequests.toAmounts(containerResources.getRequests());
+        Map<String, Long> limits = new HashMap<>(PodRequests.toAmounts(
                 pod.getSpec().getResources() == null
                         ? null
                         : pod.getSpec().getResources().getLimits()));
-        limits.putAll(PodRequests.amounts(containerResources.getLimits()));
+        limits.putAll(PodRequests.toAmounts(containerResources.getLimits()));
         long milliCores = limits.getOrDefault(PodRequests.CPU, 0L);
         long memory = limits.getOrDefault(PodRequests.MEMORY, 0L);
         return LinuxContainerResources.newBuilder()
@@ -214,12 +214,12 @@ final class PodConfigs {
                 .setCpuQuota(milliCores == 0 ? 0 : Math.max(1_000, milliCores * CPU_PERIOD / 1_000))
                 .setCpuShares(Math.clamp(requests.getOrDefault(PodRequests.CPU, 0L) * 1024 / 1_000, 2, 262_144))
                 .setMemoryLimitInBytes(memory)
-                .setOomScoreAdj(oomScore(requests.getOrDefault(PodRequests.MEMORY, 0L)))
+                .setOomScoreAdj(oomScoreAdj(requests.getOrDefault(PodRequests.MEMORY, 0L)))
                 .setMemorySwapLimitInBytes(memory); // no swap
     }
 
     /** Returns the OOM score adjustment: the smaller a container's memory request, the sooner the kernel kills it. */
-    private long oomScore(long requested) {
+    private long oomScoreAdj(long requested) {
         return switch (String.valueOf(pod.getStatus().getQosClass())) {
             case "Guaranteed" -> -997;
             case "BestEffort" -> 1_000;

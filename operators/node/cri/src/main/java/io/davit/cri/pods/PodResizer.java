@@ -57,7 +57,7 @@ public final class PodResizer {
                         next.getInitContainerStatuses().stream(), next.getContainerStatuses().stream())
                 .toList()) {
             Container container = PodContainers.find(pod, status.getName()).orElseThrow();
-            ResourceRequirements desired = AllocatedResources.desired(container);
+            ResourceRequirements desired = AllocatedResources.desiredResources(container);
             if (status.getContainerID() == null || desired.equals(status.getResources())) {
                 continue;
             }
@@ -94,11 +94,11 @@ public final class PodResizer {
             return false;
         }
         String id = CriRuntime.stripRuntimePrefix(status.getContainerID());
-        var resources = new PodConfigs(pod, node).resources(container);
+        var resources = new PodConfigs(pod, node).linuxResources(container);
         long limit = resources.getMemoryLimitInBytes();
         // With cgroup v2, the kernel would kill the container instead of rejecting the limit.
         if (limit > 0
-                && node.cri().stats().stream()
+                && node.cri().listContainerStats().stream()
                         .anyMatch(each -> each.id().equals(id) && each.workingSetBytes() > limit)) {
             throw new NodeException("cannot decrease memory limits: container \"%s\" uses more than %d bytes"
                     .formatted(container.getName(), limit));
@@ -108,7 +108,7 @@ public final class PodResizer {
     }
 
     private static boolean needsRestart(Container container, ResourceRequirements applied) {
-        ResourceRequirements desired = AllocatedResources.desired(container);
+        ResourceRequirements desired = AllocatedResources.desiredResources(container);
         return container.getResizePolicy().stream()
                 .filter(policy -> "RestartContainer".equals(policy.getRestartPolicy()))
                 .map(ContainerResizePolicy::getResourceName)

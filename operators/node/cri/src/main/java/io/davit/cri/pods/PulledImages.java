@@ -58,7 +58,7 @@ final class PulledImages {
         Set<String> inUse = cri.listContainers("").stream()
                 .map(CriClient.ContainerItem::imageId)
                 .collect(Collectors.toSet());
-        for (CriClient.Image image : imagesToRemove(cri.images(), inUse, bytes, now)) {
+        for (CriClient.Image image : imagesToRemove(cri.listImages(), inUse, bytes, now)) {
             LOG.info("Removing image {} to free {} bytes", image.names(), image.size());
             cri.removeImage(image.id());
             Files.delete(directory.resolve(image.id()));

@@ -88,32 +88,32 @@ final class RunningContainer implements Prober.Listener, AutoCloseable {
      * Starts stopping the container, unless it is already stopping with the same or an earlier deadline. The pod is
      * requeued when it exits.
      */
-    synchronized void stop(String message, Instant by) {
-        if (by.isBefore(deadline)) {
-            deadline = by;
-            Thread hook = startPreStop(message, by);
-            stopThreads.add(Thread.ofVirtual().name("stop-container").start(() -> terminate(hook, by)));
+    synchronized void stop(String message, Instant stopDeadline) {
+        if (stopDeadline.isBefore(deadline)) {
+            deadline = stopDeadline;
+            Thread hook = startPreStop(message, stopDeadline);
+            stopThreads.add(Thread.ofVirtual().name("stop-container").start(() -> terminate(hook, stopDeadline)));
         }
     }
 
     /** Starts the {@code preStop} hook unless it was started before, and returns its thread. */
-    synchronized Thread startPreStop(String message, Instant by) {
+    synchronized Thread startPreStop(String message, Instant stopDeadline) {
         if (preStopThread == null) {
             node.events(pod).normal("Killing", message);
-            preStopThread = Thread.ofVirtual().name("pre-stop").start(() -> runPreStop(by));
+            preStopThread = Thread.ofVirtual().name("pre-stop").start(() -> runPreStop(stopDeadline));
             stopThreads.add(preStopThread);
         }
         return preStopThread;
     }
 
-    private void runPreStop(Instant by) {
+    private void runPreStop(Instant stopDeadline) {
         LifecycleHandler hook = container.getLifecycle() == null
                 ? null
                 : container.getLifecycle().getPreStop();
         try {
             if (hook != null
-                    && secondsUntil(by) > 0
-                    && !handlerRunner.runHook(hook, Duration.ofSeconds(secondsUntil(by)))
+                    && secondsUntil(stopDeadline) > 0
+                    && !handlerRunner.runHook(hook, Duration.ofSeconds(secondsUntil(stopDeadline)))
                     && !Thread.interrupted()) {
                 node.events(pod).warning("FailedPreStopHook", "PreStopHook failed");
             }
@@ -122,10 +122,10 @@ final class RunningContainer implements Prober.Listener, AutoCloseable {
         }
     }
 
-    private void terminate(Thread hook, Instant by) {
+    private void terminate(Thread hook, Instant stopDeadline) {
         try {
-            var _ = hook.join(Duration.between(node.cluster().now(), by));
-            while (!tryStop(by)) {
+            var _ = hook.join(Duration.between(node.cluster().now(), stopDeadline));
+            while (!tryStop(stopDeadline)) {
                 Thread.sleep(RETRY_DELAY);
             }
             onChange();
@@ -134,9 +134,9 @@ final class RunningContainer implements Prober.Listener, AutoCloseable {
         }
     }
 
-    private boolean tryStop(Instant by) {
+    private boolean tryStop(Instant stopDeadline) {
         try {
-            node.cri().stopContainer(id, Math.max(MIN_GRACE_SECONDS, secondsUntil(by)));
+            node.cri().stopContainer(id, Math.max(MIN_GRACE_SECONDS, secondsUntil(stopDeadline)));
             return true;
         } catch (CriException e) {
             LOG.debug("Container {} of {} was not stopped: {}", container.getName(), Key.of(pod), e.getMessage());
@@ -144,8 +144,8 @@ final class RunningContainer implements Prober.Listener, AutoCloseable {
         }
     }
 
-    private long secondsUntil(Instant by) {
-        return Math.ceilDiv(Duration.between(node.cluster().now(), by).toMillis(), 1_000);
+    private long secondsUntil(Instant stopDeadline) {
+        return Math.ceilDiv(Duration.between(node.cluster().now(), stopDeadline).toMillis(), 1_000);
     }
 
     @Override

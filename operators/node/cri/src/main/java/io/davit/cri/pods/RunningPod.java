@@ -58,7 +58,7 @@ final class RunningPod implements AutoCloseable {
 
     private final NodeContext node;
     private final CriClient cri;
-    private final String scheme;
+    private final String containerIdPrefix;
     private final PodVolumes volumes;
     private final ImagePuller imagePuller;
     private final Map<String, RunningContainer> runningContainers = new ConcurrentHashMap<>();
@@ -74,19 +74,19 @@ final class RunningPod implements AutoCloseable {
     private final Queue<Map.Entry<String, String>> pendingStartEvents = new ArrayDeque<>();
 
     /** The status of just-started containers by ID, which saves a runtime call in the sync that follows immediately. */
-    private final Map<String, ContainerDetails> justStarted = new HashMap<>();
+    private final Map<String, ContainerDetails> justStartedContainers = new HashMap<>();
 
     private boolean isNew;
 
     /**
-     * @param scheme the prefix of container IDs in a status, such as {@code containerd://}
+     * @param containerIdPrefix the prefix of container IDs in a status, such as {@code containerd://}
      * @param isNew whether the pod is known to have no state on the node
      */
-    RunningPod(NodeContext node, PulledImages pulled, String scheme, boolean isNew) {
+    RunningPod(NodeContext node, PulledImages pulled, String containerIdPrefix, boolean isNew) {
         this.isNew = isNew;
         this.node = node;
         this.cri = node.cri();
-        this.scheme = scheme;
+        this.containerIdPrefix = containerIdPrefix;
         this.volumes = new PodVolumes(node.cluster().api(), node.directory(), node.allocatable());
         this.imagePuller = new ImagePuller(node, pulled);
     }
@@ -98,10 +98,10 @@ final class RunningPod implements AutoCloseable {
     SandboxState ensureSandbox(Pod pod) {
         if (mountedPod != null) {
             mountedPod = pod;
-            return readySandbox(pod);
+            return ensureReadySandbox(pod);
         }
         Instant now = node.cluster().now();
-        Optional<SandboxState> failed = tryMount(() -> volumes.setUpDeclared(pod, now));
+        Optional<SandboxState> failed = tryMount(() -> volumes.setUpDeclaredVolumes(pod, now));
         if (failed.isPresent()) {
             return failed.get();
         }
@@ -110,7 +110,7 @@ final class RunningPod implements AutoCloseable {
                 Thread.ofVirtual().name("mount")::start);
         SandboxState ready;
         try {
-            ready = readySandbox(pod);
+            ready = ensureReadySandbox(pod);
         } finally {
             failed = rest.join();
         }
@@ -127,16 +127,16 @@ final class RunningPod implements AutoCloseable {
         }
     }
 
-    private SandboxState readySandbox(Pod pod) {
+    private SandboxState ensureReadySandbox(Pod pod) {
         String uid = pod.getMetadata().getUid();
         sandboxes = isNew && pod.getStatus().getPodIP() == null ? List.of() : cri.listSandboxes(uid);
         isNew = false;
         containers = sandboxes.isEmpty() ? List.of() : cri.listContainers(uid);
         Optional<String> existing = sandboxes.isEmpty() || !sandboxes.getLast().ready()
                 ? Optional.empty()
-                : address(pod, sandboxes.getLast());
+                : podIp(pod, sandboxes.getLast());
         if (existing.isPresent()) {
-            return prepare(pod, sandboxes.getLast(), existing.get());
+            return activateSandbox(pod, sandboxes.getLast(), existing.get());
         }
         Optional<String> problem = node.network().notReadyReason();
         if (problem.isPresent()) {
@@ -144,21 +144,21 @@ final class RunningPod implements AutoCloseable {
         }
         try {
             SandboxItem created = createSandbox(pod);
-            return prepare(
-                    pod, created, address(pod, created).orElseThrow(() -> new NodeException("it has no address")));
+            return activateSandbox(
+                    pod, created, podIp(pod, created).orElseThrow(() -> new NodeException("it has no address")));
         } catch (CriException | NodeException e) {
             return new Unprepared("FailedCreatePodSandBox", "Failed to create pod sandbox: " + e.getMessage());
         }
     }
 
-    private SandboxState prepare(Pod pod, SandboxItem current, String address) {
+    private SandboxState activateSandbox(Pod pod, SandboxItem current, String address) {
         sandbox = current;
-        node.network().admit(pod, address);
+        node.network().awaitPodNetwork(pod, address);
         return new Prepared(address);
     }
 
-    private Optional<String> address(Pod pod, SandboxItem of) {
-        return Optional.of(IpAddresses.isHostNetwork(pod) ? node.settings().address() : cri.sandboxIp(of.id()))
+    private Optional<String> podIp(Pod pod, SandboxItem podSandbox) {
+        return Optional.of(IpAddresses.isHostNetwork(pod) ? node.settings().address() : cri.sandboxIp(podSandbox.id()))
                 .filter(text -> !text.isEmpty());
     }
 
@@ -208,11 +208,11 @@ final class RunningPod implements AutoCloseable {
             cri.removeContainer(unreported.id());
         }
         return imagePuller.ensureImage(
-                pod, container, now, pendingStartEvents::add, image -> create(pod, container, attempt, image));
+                pod, container, now, pendingStartEvents::add, image -> createContainer(pod, container, attempt, image));
     }
 
     void recordStartEvents(Pod pod) {
-        justStarted.clear();
+        justStartedContainers.clear();
         for (var event = pendingStartEvents.poll(); event != null; event = pendingStartEvents.poll()) {
             node.events(pod).normal(event.getKey(), event.getValue());
         }
@@ -227,7 +227,7 @@ final class RunningPod implements AutoCloseable {
                 && (!details.reason().equals("StartError") || details.message().contains("context canceled"));
     }
 
-    private StartResult create(Pod pod, Container container, int attempt, CriClient.Image image) {
+    private StartResult createContainer(Pod pod, Container container, int attempt, CriClient.Image image) {
         SandboxItem current = Objects.requireNonNull(sandbox, "the agent asks for the sandbox first");
         PodConfigs configs = new PodConfigs(pod, node);
         String id;
@@ -278,9 +278,9 @@ final class RunningPod implements AutoCloseable {
     }
 
     private Started markStarted(String id, ContainerDetails details) {
-        justStarted.put(id, details);
+        justStartedContainers.put(id, details);
         return new Started(
-                scheme + id,
+                containerIdPrefix + id,
                 details.imageId(),
                 details.startedAt().equals(Instant.EPOCH) ? details.createdAt() : details.startedAt());
     }
@@ -292,7 +292,7 @@ final class RunningPod implements AutoCloseable {
             Optional<ContainerDetails> details = cri.containerStatus(old.id());
             cri.removeContainer(old.id());
             details.ifPresent(containerDetails -> PodLogs.remove(containerDetails.log()));
-            var _ = PodConfigs.terminationLog(node.directory().of(pod), old.name(), old.attempt())
+            var _ = PodConfigs.terminationLog(node.directory().podDirectory(pod), old.name(), old.attempt())
                     .toFile()
                     .delete();
         }
@@ -310,7 +310,7 @@ final class RunningPod implements AutoCloseable {
 
     State inspect(Pod pod, Container container, ContainerStatus reported, Instant now) {
         String id = CriRuntime.stripRuntimePrefix(reported.getContainerID());
-        ContainerDetails details = Optional.ofNullable(justStarted.remove(id))
+        ContainerDetails details = Optional.ofNullable(justStartedContainers.remove(id))
                 .or(() -> cri.containerStatus(id))
                 .orElse(null);
         if (details == null || details.phase() == Phase.EXITED) {
@@ -367,7 +367,8 @@ final class RunningPod implements AutoCloseable {
     }
 
     private String terminationMessage(Pod pod, Container container, ContainerDetails details) {
-        Path file = PodConfigs.terminationLog(node.directory().of(pod), container.getName(), details.attempt());
+        Path file =
+                PodConfigs.terminationLog(node.directory().podDirectory(pod), container.getName(), details.attempt());
         try (InputStream in = Files.newInputStream(file)) {
             in.skipNBytes(Math.max(0, Files.size(file) - MAX_MESSAGE_LENGTH));
             String written = new String(in.readNBytes(MAX_MESSAGE_LENGTH), UTF_8);

@@ -83,7 +83,7 @@ public final class SecurityContextMapper {
     }
 
     /** Returns the {@code LinuxSandboxSecurityContext}. */
-    public LinuxSandboxSecurityContext ofSandbox() {
+    public LinuxSandboxSecurityContext forSandbox() {
         if (Boolean.FALSE.equals(spec.getHostUsers())) {
             throw new NodeException("hostUsers: false is not supported by this node");
         }
@@ -93,8 +93,8 @@ public final class SecurityContextMapper {
                 .setNamespaceOptions(namespaceOptions(""))
                 .addAllSupplementalGroups(supplementalGroups())
                 .setPrivileged(privileged)
-                .setSeccomp(profile("RuntimeDefault", null));
-        selinux(podContext.getSeLinuxOptions()).ifPresent(context::setSelinuxOptions);
+                .setSeccomp(securityProfile("RuntimeDefault", null));
+        toSelinuxOption(podContext.getSeLinuxOptions()).ifPresent(context::setSelinuxOptions);
         return context.build();
     }
 
@@ -122,7 +122,7 @@ public final class SecurityContextMapper {
      * @param target the ID of the container whose PID namespace it joins; empty for none
      * @throws NodeException if the container would violate {@code runAsNonRoot}
      */
-    public LinuxContainerSecurityContext of(Container container, CriClient.Image image, String target) {
+    public LinuxContainerSecurityContext forContainer(Container container, CriClient.Image image, String target) {
         SecurityContext containerContext = contextOf(container);
         Long user = firstNonNull(containerContext.getRunAsUser(), podContext.getRunAsUser());
         if (Boolean.TRUE.equals(firstNonNull(containerContext.getRunAsNonRoot(), podContext.getRunAsNonRoot()))) {
@@ -153,12 +153,12 @@ public final class SecurityContextMapper {
                 .addAllReadonlyPaths(READ_ONLY_PATHS)
                 .setSeccomp(
                         seccomp == null
-                                ? profile("Unconfined", null)
-                                : profile(seccomp.getType(), seccompFile(seccomp)));
+                                ? securityProfile("Unconfined", null)
+                                : securityProfile(seccomp.getType(), seccompFile(seccomp)));
         context.getCapabilitiesBuilder()
                 .addAllAddCapabilities(capabilities.getAdd())
                 .addAllDropCapabilities(capabilities.getDrop());
-        selinux(firstNonNull(containerContext.getSeLinuxOptions(), podContext.getSeLinuxOptions()))
+        toSelinuxOption(firstNonNull(containerContext.getSeLinuxOptions(), podContext.getSeLinuxOptions()))
                 .ifPresent(context::setSelinuxOptions);
         if (!asInImage && user != null) {
             context.getRunAsUserBuilder().setValue(user);
@@ -169,7 +169,7 @@ public final class SecurityContextMapper {
             context.getRunAsGroupBuilder().setValue(group);
         }
         if (appArmor != null) {
-            context.setApparmor(profile(appArmor.getType(), appArmor.getLocalhostProfile()));
+            context.setApparmor(securityProfile(appArmor.getType(), appArmor.getLocalhostProfile()));
         }
         return context.build();
     }
@@ -211,14 +211,14 @@ public final class SecurityContextMapper {
                 : seccompProfileRoot.resolve(profile.getLocalhostProfile()).toString();
     }
 
-    private static SecurityProfile.Builder profile(String type, @Nullable String reference) {
+    private static SecurityProfile.Builder securityProfile(String type, @Nullable String reference) {
         return SecurityProfile.newBuilder()
                 .setProfileType(
                         List.of("RuntimeDefault", "Unconfined", "Localhost").indexOf(type))
                 .setLocalhostRef(Objects.requireNonNullElse(reference, ""));
     }
 
-    private static Optional<SELinuxOption> selinux(@Nullable SELinuxOptions options) {
+    private static Optional<SELinuxOption> toSelinuxOption(@Nullable SELinuxOptions options) {
         return Optional.ofNullable(options)
                 .map(set -> SELinuxOption.newBuilder()
                         .setUser(Objects.requireNonNullElse(set.getUser(), ""))

@@ -77,11 +77,11 @@ final class AtomicWriter {
                 Files.createSymbolicLink(volume.resolve(name), Path.of(DATA_LINK, name));
             }
         }
-        removeStale(volume, version, visible);
+        removeStaleFiles(volume, version, visible);
     }
 
     /** Removes old versions and stale links. Other entries are mount points of nested volumes and are kept. */
-    private static void removeStale(Path volume, Path version, Set<String> visible) throws IOException {
+    private static void removeStaleFiles(Path volume, Path version, Set<String> visible) throws IOException {
         try (DirectoryStream<Path> entries = Files.newDirectoryStream(volume)) {
             for (Path entry : entries) {
                 String name = entry.getFileName().toString();

@@ -14,25 +14,25 @@ import java.util.stream.Stream;
 public record NodeDirectory(Path root) {
 
     /** Returns the directory for a pod's volumes and hosts file. Its name identifies the pod after a restart. */
-    public Path of(Owner owner) {
-        return pods().resolve(owner.directoryName());
+    public Path podDirectory(Owner owner) {
+        return podsDirectory().resolve(owner.directoryName());
     }
 
-    public Path of(Pod pod) {
-        return of(Owner.of(pod));
+    public Path podDirectory(Pod pod) {
+        return podDirectory(Owner.of(pod));
     }
 
     /** Returns the directory for the PersistentVolumes of the {@code local} StorageClass. */
-    public Path persistentVolumes() {
+    public Path persistentVolumesDirectory() {
         return root.resolve("volumes");
     }
 
     /** Returns the pods that have a directory. */
     public List<Owner> owners() {
-        if (!Files.isDirectory(pods())) {
+        if (!Files.isDirectory(podsDirectory())) {
             return List.of();
         }
-        try (Stream<Path> all = Files.list(pods())) {
+        try (Stream<Path> all = Files.list(podsDirectory())) {
             return all.map(each -> each.getFileName().toString().split("_"))
                     .filter(parts -> parts.length == 3)
                     .map(parts -> new Owner(new Key(parts[0], parts[1]), parts[2]))
@@ -42,7 +42,7 @@ public record NodeDirectory(Path root) {
         }
     }
 
-    private Path pods() {
+    private Path podsDirectory() {
         return root.resolve("pods");
     }
 }

@@ -65,7 +65,7 @@ public final class PodVolumes {
     }
 
     /** Sets up all volumes except the injected service account token volume, which rarely fails. */
-    public void setUpDeclared(Pod pod, Instant now) {
+    public void setUpDeclaredVolumes(Pod pod, Instant now) {
         setUp(pod, volume -> !volume.getName().startsWith(API_ACCESS), now);
     }
 
@@ -77,9 +77,9 @@ public final class PodVolumes {
                     readyVolumes.put(volume.getName(), setUp(pod, volume, sources, now));
                 }
             } catch (IOException e) {
-                throw NodeException.of(failure(volume), e);
+                throw NodeException.of(setUpFailurePrefix(volume), e);
             } catch (NodeException | KubernetesClientException e) {
-                throw new NodeException(failure(volume) + ": " + e.getMessage(), e);
+                throw new NodeException(setUpFailurePrefix(volume) + ": " + e.getMessage(), e);
             }
         }
     }
@@ -93,11 +93,11 @@ public final class PodVolumes {
         List<String> failures = new ArrayList<>();
         for (Volume volume : pod.getSpec().getVolumes()) {
             try {
-                if (!closed && ProjectedFiles.of(volume).isPresent()) {
+                if (!closed && ProjectedFiles.asProjectedVolume(volume).isPresent()) {
                     setUp(pod, volume, sources, now);
                 }
             } catch (IOException | NodeException | KubernetesClientException e) {
-                failures.add(failure(volume) + ": " + e.getMessage());
+                failures.add(setUpFailurePrefix(volume) + ": " + e.getMessage());
             }
         }
         return failures;
@@ -111,7 +111,7 @@ public final class PodVolumes {
     /**
      * @param slot a name for this mount that is unique within the pod
      */
-    public MountSource source(Pod pod, String volume, String subPath, String slot) {
+    public MountSource mountSource(Pod pod, String volume, String subPath, String slot) {
         MountSource volumeSource = readyVolumes.get(volume);
         if (volumeSource == null) {
             throw new NodeException("cannot find volume \"" + volume + "\" to mount");
@@ -119,7 +119,7 @@ public final class PodVolumes {
         if (subPath.isEmpty()) {
             return volumeSource;
         }
-        Path target = nodeDirectory.of(pod).resolve("subpaths").resolve(slot);
+        Path target = nodeDirectory.podDirectory(pod).resolve("subpaths").resolve(slot);
         try {
             Mounts.bindBeneath(volumeSource.path(), Path.of(subPath), target);
         } catch (IOException e) {
@@ -128,16 +128,17 @@ public final class PodVolumes {
         return new MountSource(target, volumeSource.readOnly());
     }
 
-    private static String failure(Volume volume) {
+    private static String setUpFailurePrefix(Volume volume) {
         return "MountVolume.SetUp failed for volume \"%s\" ".formatted(volume.getName());
     }
 
     private MountSource setUp(Pod pod, Volume volume, VolumeSourceCache sources, Instant now) throws IOException {
-        Path volumeDirectory = nodeDirectory.of(pod).resolve("volumes").resolve(volume.getName());
-        Optional<ProjectedVolumeSource> projected = ProjectedFiles.of(volume);
+        Path volumeDirectory =
+                nodeDirectory.podDirectory(pod).resolve("volumes").resolve(volume.getName());
+        Optional<ProjectedVolumeSource> projected = ProjectedFiles.asProjectedVolume(volume);
         if (projected.isPresent()) {
             Map<String, Content> files = new ProjectedFiles(
-                            pod, sources, desired -> tokens.of(pod, desired, now), allocatable)
+                            pod, sources, desired -> tokens.getToken(pod, desired, now), allocatable)
                     .files(projected.get());
             if (!files.equals(writtenFiles.get(volume.getName()))) {
                 Mounts.mountTmpfs(Files.createDirectories(volumeDirectory), 0); // secrets never reach the disk
@@ -185,7 +186,7 @@ public final class PodVolumes {
                     "this node supports hostPath and local PersistentVolumes with volumeMode Filesystem");
         }
         Path path = Path.of(spec.getLocal().getPath());
-        if (nodeDirectory.persistentVolumes().equals(path.getParent()) && !Files.exists(path)) {
+        if (nodeDirectory.persistentVolumesDirectory().equals(path.getParent()) && !Files.exists(path)) {
             Files.setAttribute(Files.createDirectories(path), "unix:mode", 0777);
         }
         if (!Files.isDirectory(path)) {

@@ -50,7 +50,7 @@ final class ProjectedFiles {
     }
 
     /** Returns the volume as a projected volume, or empty if it is of another type. */
-    static Optional<ProjectedVolumeSource> of(Volume volume) {
+    static Optional<ProjectedVolumeSource> asProjectedVolume(Volume volume) {
         VolumeProjection single = new VolumeProjection();
         Integer mode;
         if (volume.getConfigMap() != null) {

@@ -27,16 +27,16 @@ final class TokenCache {
         this.api = api;
     }
 
-    String of(Pod pod, ServiceAccountTokenProjection desired, Instant now) {
+    String getToken(Pod pod, ServiceAccountTokenProjection desired, Instant now) {
         Token token = tokens.get(desired);
         if (token == null || now.isAfter(token.refreshAt())) {
-            token = request(pod, desired, now);
+            token = requestToken(pod, desired, now);
             tokens.put(desired, token);
         }
         return token.value();
     }
 
-    private Token request(Pod pod, ServiceAccountTokenProjection desired, Instant now) {
+    private Token requestToken(Pod pod, ServiceAccountTokenProjection desired, Instant now) {
         JsonNode status = PodTokens.request(api, pod, desired);
         Duration use = Duration.between(
                         now, Instant.parse(status.path("expirationTimestamp").asText()))

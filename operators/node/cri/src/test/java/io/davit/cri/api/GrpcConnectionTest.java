@@ -22,7 +22,7 @@ class GrpcConnectionTest {
 
     @Test
     void aProbeSendsTheServiceNameToTheHealthService() throws Exception {
-        var check = GrpcCalls.method(
+        var check = GrpcCalls.methodDescriptor(
                 "grpc.health.v1.Health/Check",
                 HealthCheckRequest.getDefaultInstance(),
                 HealthCheckResponse.getDefaultInstance());

@@ -23,7 +23,7 @@ class IptablesFilterTest {
             """;
 
     private static Map<String, Map<String, List<String>>> chains(AllowedTraffic... allowed) {
-        return IptablesChains.of(new PacketFilterState(
+        return IptablesChains.build(new PacketFilterState(
                 "10.244.0.1",
                 List.of("10.244.0.0/24"),
                 List.of(),
@@ -34,7 +34,7 @@ class IptablesFilterTest {
 
     @Test
     void addsMissingJumpsAndDeletesOnlyItsOwnStaleChains() {
-        assertThat(IptablesFilter.script(chains(), IPTABLES_SAVE_OUTPUT).lines())
+        assertThat(IptablesFilter.restoreScript(chains(), IPTABLES_SAVE_OUTPUT).lines())
                 .contains("-I POSTROUTING -j DAVIT-POSTROUTING", "-X DAVIT-SVC-GONE")
                 .containsOnlyOnce("-I OUTPUT -j DAVIT-OUTPUT") // in the table filter
                 .noneMatch(line -> line.contains("KUBE"));
@@ -42,7 +42,7 @@ class IptablesFilterTest {
 
     @Test
     void removesAllItsRulesForAnEmptyState() {
-        assertThat(IptablesFilter.script(Map.of(), IPTABLES_SAVE_OUTPUT).lines())
+        assertThat(IptablesFilter.restoreScript(Map.of(), IPTABLES_SAVE_OUTPUT).lines())
                 .containsExactly(
                         "*nat",
                         ":DAVIT-OUTPUT - [0:0]",

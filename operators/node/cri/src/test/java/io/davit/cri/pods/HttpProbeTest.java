@@ -30,7 +30,7 @@ class HttpProbeTest {
     private static final Duration TIMEOUT = Duration.ofMinutes(1);
 
     private static HttpsServer server;
-    private static volatile Headers received = new Headers();
+    private static volatile Headers receivedHeaders = new Headers();
 
     @BeforeAll
     static void start() throws IOException {
@@ -39,7 +39,7 @@ class HttpProbeTest {
         server = HttpsServer.create(new InetSocketAddress("127.0.0.1", 0), 0);
         server.setHttpsConfigurator(new HttpsConfigurator(ClientTls.trustingAnybody(serving)));
         server.createContext("/", exchange -> {
-            received = exchange.getRequestHeaders();
+            receivedHeaders = exchange.getRequestHeaders();
             exchange.getResponseHeaders()
                     .add("Location", Objects.toString(exchange.getRequestURI().getQuery(), "/302"));
             exchange.sendResponseHeaders(
@@ -79,7 +79,7 @@ class HttpProbeTest {
         "/301?http://localhost/, WARNING",
         "/unfinished?20000, SUCCESS"
     })
-    void evaluatesTheLastResponseFromTheSameHost(String path, ProbeResult.Status status) throws Exception {
+    void followsRedirectsOnlyToTheSameHost(String path, ProbeResult.Status status) throws Exception {
         assertThat(probe(path).run(TIMEOUT).status()).isEqualTo(status);
     }
 
@@ -100,7 +100,7 @@ class HttpProbeTest {
                         new HTTPHeader("Tag", "b"))
                 .run(TIMEOUT);
 
-        assertThat(received)
+        assertThat(receivedHeaders)
                 .containsEntry("Host", List.of("shop.example"))
                 .containsEntry("Tag", List.of("a", "b"))
                 .containsOnlyKeys("Host", "Tag", "User-agent", "Connection");

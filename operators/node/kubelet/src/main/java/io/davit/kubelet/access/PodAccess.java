@@ -15,20 +15,21 @@ import java.util.List;
 public interface PodAccess {
 
     /** Emits a container's log lines, oldest first. */
-    void streamLogs(ContainerInstance run, LogConsumer lines) throws IOException, InterruptedException;
+    void streamLogs(ContainerInstance instance, LogConsumer lines) throws IOException, InterruptedException;
 
     /** Returns the containers' current resource usage. */
     ResourceUsage usage();
 
     /** Runs a command in a container, and returns its exit code. */
-    int exec(ContainerInstance run, List<String> command, ExecStreams streams) throws IOException, InterruptedException;
+    int exec(ContainerInstance instance, List<String> command, ExecStreams streams)
+            throws IOException, InterruptedException;
 
     /**
      * Attaches the streams to the container's main process until it exits.
      *
      * @param printed sends the client the output of a process that reads no input
      */
-    void attach(ContainerInstance run, ExecStreams streams, LogConsumer printed)
+    void attach(ContainerInstance instance, ExecStreams streams, LogConsumer printed)
             throws IOException, InterruptedException;
 
     /**

@@ -20,7 +20,7 @@ public final class PodContainers {
     }
 
     /** Returns the sidecars and app containers. */
-    public static Stream<Container> longRunning(Pod pod) {
+    public static Stream<Container> longRunningContainers(Pod pod) {
         return Stream.concat(
                 pod.getSpec().getInitContainers().stream().filter(each -> "Always".equals(each.getRestartPolicy())),
                 pod.getSpec().getContainers().stream());
@@ -50,20 +50,20 @@ public final class PodContainers {
     }
 
     /** Converts an ephemeral container to a regular one, dropping only its target. */
-    public static Container toContainer(EphemeralContainer debugging) {
+    public static Container toContainer(EphemeralContainer ephemeral) {
         return new ContainerBuilder()
-                .withName(debugging.getName())
-                .withImage(debugging.getImage())
-                .withCommand(debugging.getCommand())
-                .withArgs(debugging.getArgs())
-                .withWorkingDir(debugging.getWorkingDir())
-                .withEnv(debugging.getEnv())
-                .withEnvFrom(debugging.getEnvFrom())
-                .withVolumeMounts(debugging.getVolumeMounts())
-                .withSecurityContext(debugging.getSecurityContext())
-                .withStdin(debugging.getStdin())
-                .withStdinOnce(debugging.getStdinOnce())
-                .withTty(debugging.getTty())
+                .withName(ephemeral.getName())
+                .withImage(ephemeral.getImage())
+                .withCommand(ephemeral.getCommand())
+                .withArgs(ephemeral.getArgs())
+                .withWorkingDir(ephemeral.getWorkingDir())
+                .withEnv(ephemeral.getEnv())
+                .withEnvFrom(ephemeral.getEnvFrom())
+                .withVolumeMounts(ephemeral.getVolumeMounts())
+                .withSecurityContext(ephemeral.getSecurityContext())
+                .withStdin(ephemeral.getStdin())
+                .withStdinOnce(ephemeral.getStdinOnce())
+                .withTty(ephemeral.getTty())
                 .build();
     }
 }

@@ -9,10 +9,10 @@ import java.util.Optional;
 public interface ResourceUsage {
 
     /** Returns the usage of a running container. */
-    Amount of(Pod pod, Container container);
+    Usage containerUsage(Pod pod, Container container);
 
     /** Returns the usage of the entire machine, or empty if only pods use resources. */
-    default Optional<Amount> ofNode() {
+    default Optional<Usage> nodeUsage() {
         return Optional.empty();
     }
 
@@ -21,14 +21,14 @@ public interface ResourceUsage {
      *
      * @param cpuNanos the cumulative CPU time; 0 if it is not measured
      */
-    record Amount(long nanoCores, long memoryBytes, long cpuNanos) {
+    record Usage(long nanoCores, long memoryBytes, long cpuNanos) {
 
-        public Amount(long nanoCores, long bytes) {
+        public Usage(long nanoCores, long bytes) {
             this(nanoCores, bytes, 0);
         }
 
-        public Amount plus(Amount other) {
-            return new Amount(nanoCores + other.nanoCores, memoryBytes + other.memoryBytes, cpuNanos + other.cpuNanos);
+        public Usage plus(Usage other) {
+            return new Usage(nanoCores + other.nanoCores, memoryBytes + other.memoryBytes, cpuNanos + other.cpuNanos);
         }
     }
 }

@@ -16,7 +16,7 @@ public final class AllocatedResources {
     private AllocatedResources() {}
 
     /** Returns a container's requests and limits, in the form that its status reports. */
-    public static ResourceRequirements desired(Container container) {
+    public static ResourceRequirements desiredResources(Container container) {
         ResourceRequirements all = Objects.requireNonNullElseGet(container.getResources(), ResourceRequirements::new);
         return new ResourceRequirements(List.of(), all.getLimits(), all.getRequests());
     }
@@ -24,7 +24,7 @@ public final class AllocatedResources {
     private static boolean isResized(Pod pod) {
         return PodContainers.initAndAppContainers(pod)
                 .anyMatch(container -> fromStatus(pod, container)
-                        .filter(resources -> !resources.equals(desired(container)))
+                        .filter(resources -> !resources.equals(desiredResources(container)))
                         .isPresent());
     }
 

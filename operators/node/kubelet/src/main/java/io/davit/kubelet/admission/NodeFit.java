@@ -19,7 +19,7 @@ import java.util.stream.Stream;
 /**
  * Checks whether another pod fits a node with its admitted pods, as kubelet does. Only the first reason is reported.
  */
-record NodeFit(Node node, Collection<PodFootprint> admitted) {
+record NodeFit(Node node, Collection<PodFootprint> admittedPods) {
 
     private static final String PODS = "pods";
     private static final List<String> CORE_RESOURCES = List.of(CPU, MEMORY, "ephemeral-storage");
@@ -33,11 +33,11 @@ record NodeFit(Node node, Collection<PodFootprint> admitted) {
     Map<String, Long> shortfall(PodSpec pod, PodFootprint desired) {
         Map<String, Long> missing = new TreeMap<>();
         if (checkOs(pod).or(() -> checkPlacement(pod, desired)).isEmpty()) {
-            Map<String, Long> capacity = PodRequests.amounts(node.getStatus().getAllocatable());
-            missing.put(PODS, admitted.size() + 1 - capacity.getOrDefault(PODS, 0L));
+            Map<String, Long> capacity = PodRequests.toAmounts(node.getStatus().getAllocatable());
+            missing.put(PODS, admittedPods.size() + 1 - capacity.getOrDefault(PODS, 0L));
             desired.requests().forEach((resource, amount) -> {
                 if (isTrackedResource(resource, capacity)) {
-                    missing.put(resource, amount + used(resource) - capacity.getOrDefault(resource, 0L));
+                    missing.put(resource, amount + requestedAmount(resource) - capacity.getOrDefault(resource, 0L));
                 }
             });
             missing.values().removeIf(amount -> amount <= 0);
@@ -50,19 +50,22 @@ record NodeFit(Node node, Collection<PodFootprint> admitted) {
      * are in the way.
      */
     Optional<Rejection> checkResize(PodFootprint desired) {
-        Map<String, Long> capacity = PodRequests.amounts(node.getStatus().getAllocatable());
+        Map<String, Long> capacity = PodRequests.toAmounts(node.getStatus().getAllocatable());
         return Stream.of(MEMORY, CPU)
-                .filter(resource -> desired.of(resource) > capacity.getOrDefault(resource, 0L))
+                .filter(resource -> desired.requestFor(resource) > capacity.getOrDefault(resource, 0L))
                 .findFirst()
                 .map(resource -> new Rejection(
                         "Infeasible",
                         "Node didn't have enough capacity: %s, requested: %d, capacity: %d"
-                                .formatted(resource, desired.of(resource), capacity.getOrDefault(resource, 0L))))
+                                .formatted(
+                                        resource, desired.requestFor(resource), capacity.getOrDefault(resource, 0L))))
                 .or(() -> checkResources(desired).map(rejection -> new Rejection("Deferred", rejection.message())));
     }
 
-    private long used(String resource) {
-        return admitted.stream().mapToLong(each -> each.of(resource)).sum();
+    private long requestedAmount(String resource) {
+        return admittedPods.stream()
+                .mapToLong(each -> each.requestFor(resource))
+                .sum();
     }
 
     private Optional<Rejection> checkPlacement(PodSpec pod, PodFootprint desired) {
@@ -86,22 +89,22 @@ record NodeFit(Node node, Collection<PodFootprint> admitted) {
     }
 
     private Optional<Rejection> checkResources(PodFootprint desired) {
-        Map<String, Long> capacity = PodRequests.amounts(node.getStatus().getAllocatable());
+        Map<String, Long> capacity = PodRequests.toAmounts(node.getStatus().getAllocatable());
         long maxPods = capacity.getOrDefault(PODS, 0L);
-        if (admitted.size() + 1 > maxPods) {
-            return insufficientResource(PODS, 1, admitted.size(), maxPods);
+        if (admittedPods.size() + 1 > maxPods) {
+            return insufficientResource(PODS, 1, admittedPods.size(), maxPods);
         }
         return Stream.concat(
                         CORE_RESOURCES.stream(),
                         desired.requests().keySet().stream()
                                 .filter(resource -> !CORE_RESOURCES.contains(resource))
                                 .sorted())
-                .filter(resource -> desired.of(resource) > 0 && isTrackedResource(resource, capacity))
+                .filter(resource -> desired.requestFor(resource) > 0 && isTrackedResource(resource, capacity))
                 .flatMap(resource -> {
-                    long used = used(resource);
+                    long used = requestedAmount(resource);
                     long all = capacity.getOrDefault(resource, 0L);
-                    return desired.of(resource) > all - used
-                            ? insufficientResource(resource, desired.of(resource), used, all).stream()
+                    return desired.requestFor(resource) > all - used
+                            ? insufficientResource(resource, desired.requestFor(resource), used, all).stream()
                             : Stream.empty();
                 })
                 .findFirst();
@@ -124,8 +127,9 @@ record NodeFit(Node node, Collection<PodFootprint> admitted) {
 
     private Optional<Rejection> checkHostPorts(PodFootprint desired) {
         boolean portInUse = desired.ports().stream()
-                .anyMatch(port ->
-                        admitted.stream().flatMap(each -> each.ports().stream()).anyMatch(port::conflictsWith));
+                .anyMatch(port -> admittedPods.stream()
+                        .flatMap(each -> each.ports().stream())
+                        .anyMatch(port::conflictsWith));
         return portInUse
                 ? predicateFailed("NodePorts", "node(s) didn't have free ports for the requested pod ports")
                 : Optional.empty();

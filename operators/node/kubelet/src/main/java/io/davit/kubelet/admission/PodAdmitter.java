@@ -50,7 +50,7 @@ public final class PodAdmitter {
     }
 
     /** Reserves the changed resources of an admitted pod, or returns why its resize must wait. */
-    public synchronized Optional<Rejection> resize(Pod pod) {
+    public synchronized Optional<Rejection> admitResize(Pod pod) {
         String uid = pod.getMetadata().getUid();
         String node = pod.getSpec().getNodeName();
         PodFootprint desired = PodFootprint.of(pod.getSpec());
@@ -85,11 +85,11 @@ public final class PodAdmitter {
      */
     private boolean isActive(Pod pod) {
         return pods.get(Key.of(pod))
-                .filter(now -> isSame(now, pod) && !isTerminal(now))
+                .filter(now -> hasSameUid(now, pod) && !isTerminal(now))
                 .isPresent();
     }
 
-    private static boolean isSame(Pod one, Pod other) {
+    private static boolean hasSameUid(Pod one, Pod other) {
         return one.getMetadata().getUid().equals(other.getMetadata().getUid());
     }
 
@@ -125,7 +125,7 @@ public final class PodAdmitter {
         if (change.after() == null || isTerminal(pod)) {
             release(pod);
         }
-        if (change.before() != null && !isSame(change.before(), pod)) {
+        if (change.before() != null && !hasSameUid(change.before(), pod)) {
             release(change.before()); // its termination was missed
         }
     }

@@ -10,10 +10,10 @@ import java.util.Map;
 record PodFootprint(Map<String, Long> requests, List<HostPort> ports) {
 
     static PodFootprint of(PodSpec pod) {
-        return new PodFootprint(Map.copyOf(PodRequests.of(pod, Map.of())), HostPort.of(pod));
+        return new PodFootprint(Map.copyOf(PodRequests.compute(pod, Map.of())), HostPort.of(pod));
     }
 
-    long of(String resource) {
+    long requestFor(String resource) {
         return requests.getOrDefault(resource, 0L);
     }
 }

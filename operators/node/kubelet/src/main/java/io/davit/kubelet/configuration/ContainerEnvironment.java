@@ -68,7 +68,7 @@ public final class ContainerEnvironment {
             Map<String, Quantity> allocatable) {
         ContainerEnvironment environment = new ContainerEnvironment(api, pod, container, allocatable);
         services.stream().filter(environment::isLinked).forEach(environment::addServiceVariables);
-        environment.collect();
+        environment.collectVariables();
         return environment;
     }
 
@@ -78,19 +78,19 @@ public final class ContainerEnvironment {
         return all;
     }
 
-    private void collect() {
-        container.getEnvFrom().forEach(this::addAll);
+    private void collectVariables() {
+        container.getEnvFrom().forEach(this::addEnvFrom);
         for (EnvVar each : container.getEnv()) {
             String value = each.getValueFrom() == null
                     ? expand(Objects.requireNonNullElse(each.getValue(), ""))
-                    : value(each.getValueFrom());
+                    : resolveValueFrom(each.getValueFrom());
             if (value != null) {
                 declaredVariables.put(each.getName(), value);
             }
         }
     }
 
-    private void addAll(EnvFromSource source) {
+    private void addEnvFrom(EnvFromSource source) {
         String prefix = Objects.requireNonNullElse(source.getPrefix(), "");
         if (source.getConfigMapRef() != null) {
             configMapData(api, pod, source.getConfigMapRef().getName())
@@ -103,7 +103,7 @@ public final class ContainerEnvironment {
         }
     }
 
-    private @Nullable String value(EnvVarSource source) {
+    private @Nullable String resolveValueFrom(EnvVarSource source) {
         if (source.getConfigMapKeyRef() != null) {
             return configMapData(api, pod, source.getConfigMapKeyRef().getName())
                     .get(source.getConfigMapKeyRef().getKey());

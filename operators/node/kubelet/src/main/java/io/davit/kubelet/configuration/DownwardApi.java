@@ -27,14 +27,14 @@ public final class DownwardApi {
     public static @Nullable String fieldValue(Pod pod, String path) {
         Matcher entry = SUBSCRIPT_PATTERN.matcher(path);
         if (entry.matches()) {
-            return map(pod, entry.group(1)).getOrDefault(entry.group(2), "");
+            return labelsOrAnnotations(pod, entry.group(1)).getOrDefault(entry.group(2), "");
         }
         return switch (path) {
             case "metadata.name" -> pod.getMetadata().getName();
             case "metadata.namespace" -> pod.getMetadata().getNamespace();
             case "metadata.uid" -> pod.getMetadata().getUid();
             case "metadata.labels", "metadata.annotations" ->
-                map(pod, path.substring("metadata.".length())).entrySet().stream()
+                labelsOrAnnotations(pod, path.substring("metadata.".length())).entrySet().stream()
                         .map(each -> each.getKey() + "=\"" + quote(each.getValue()) + "\"")
                         .sorted()
                         .collect(Collectors.joining("\n"));
@@ -50,7 +50,7 @@ public final class DownwardApi {
         return value.replace("\\", "\\\\").replace("\"", "\\\"").replace("\n", "\\n");
     }
 
-    private static Map<String, String> map(Pod pod, String field) {
+    private static Map<String, String> labelsOrAnnotations(Pod pod, String field) {
         return Objects.requireNonNullElse(
                 field.equals("labels")
                         ? pod.getMetadata().getLabels()

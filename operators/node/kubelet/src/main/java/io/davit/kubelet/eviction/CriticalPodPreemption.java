@@ -33,7 +33,7 @@ public final class CriticalPodPreemption {
      * @param running the node's pods
      * @return an empty list if preemption would not help
      */
-    public static List<Pod> victims(Pod critical, Map<String, Long> missing, Collection<Pod> running) {
+    public static List<Pod> selectVictims(Pod critical, Map<String, Long> missing, Collection<Pod> running) {
         List<Pod> lesser = running.stream()
                 .filter(pod ->
                         !CriticalPods.isCritical(pod) || CriticalPods.priority(pod) < CriticalPods.priority(critical))
@@ -53,7 +53,7 @@ public final class CriticalPodPreemption {
     private static long requestOf(Pod pod, String resource) {
         return resource.equals(PODS)
                 ? 1
-                : PodRequests.of(pod.getSpec(), Map.of()).getOrDefault(resource, 0L);
+                : PodRequests.compute(pod.getSpec(), Map.of()).getOrDefault(resource, 0L);
     }
 
     /** Selects from each QoS class only what the lower classes together cannot free. */

@@ -26,11 +26,11 @@ public record EphemeralStorage(Map<String, Long> bytesByContainer, Map<String, L
     /** Returns whether the pod has a limit to enforce. */
     public static boolean hasLimit(Pod pod) {
         return !CriticalPods.isCritical(pod)
-                && (PodContainers.initAndAppContainers(pod).anyMatch(container -> limit(container) > 0)
-                        || pod.getSpec().getVolumes().stream().anyMatch(volume -> limit(volume) > 0));
+                && (PodContainers.initAndAppContainers(pod).anyMatch(container -> limitBytes(container) > 0)
+                        || pod.getSpec().getVolumes().stream().anyMatch(volume -> limitBytes(volume) > 0));
     }
 
-    public long total() {
+    public long totalBytes() {
         return Stream.concat(bytesByContainer.values().stream(), bytesByVolume.values().stream())
                 .mapToLong(Long::longValue)
                 .sum();
@@ -41,17 +41,18 @@ public record EphemeralStorage(Map<String, Long> bytesByContainer, Map<String, L
      */
     public Optional<TerminationReason> exceededLimit(Pod pod) {
         for (Volume volume : pod.getSpec().getVolumes()) {
-            if (exceeds(bytesByVolume.getOrDefault(volume.getName(), 0L), limit(volume))) {
+            if (exceeds(bytesByVolume.getOrDefault(volume.getName(), 0L), limitBytes(volume))) {
                 return evictionReason("Usage of EmptyDir volume \"%s\" exceeds the limit \"%s\". "
                         .formatted(volume.getName(), volume.getEmptyDir().getSizeLimit()));
             }
         }
-        if (exceeds(total(), limit(pod))) {
+        if (exceeds(totalBytes(), limitBytes(pod))) {
             return evictionReason("Pod ephemeral local storage usage exceeds the total limit of containers %s. "
-                    .formatted(Quantity.ofBytes(limit(pod))));
+                    .formatted(Quantity.ofBytes(limitBytes(pod))));
         }
         return PodContainers.initAndAppContainers(pod)
-                .filter(container -> exceeds(bytesByContainer.getOrDefault(container.getName(), 0L), limit(container)))
+                .filter(container ->
+                        exceeds(bytesByContainer.getOrDefault(container.getName(), 0L), limitBytes(container)))
                 .findFirst()
                 .flatMap(container -> evictionReason("Container %s exceeded its local ephemeral storage limit \"%s\". "
                         .formatted(
@@ -68,22 +69,22 @@ public record EphemeralStorage(Map<String, Long> bytesByContainer, Map<String, L
     }
 
     /** Limits add up in the same way as requests. */
-    private static long limit(Pod pod) {
+    private static long limitBytes(Pod pod) {
         Pod copy = new PodBuilder(pod).build();
         PodContainers.initAndAppContainers(copy)
                 .map(Container::getResources)
                 .filter(Objects::nonNull)
                 .forEach(resources -> resources.setRequests(resources.getLimits()));
-        return PodRequests.of(copy.getSpec(), Map.of()).getOrDefault(RESOURCE, 0L);
+        return PodRequests.compute(copy.getSpec(), Map.of()).getOrDefault(RESOURCE, 0L);
     }
 
-    private static long limit(Container container) {
+    private static long limitBytes(Container container) {
         return container.getResources() == null
                 ? 0
-                : PodRequests.amounts(container.getResources().getLimits()).getOrDefault(RESOURCE, 0L);
+                : PodRequests.toAmounts(container.getResources().getLimits()).getOrDefault(RESOURCE, 0L);
     }
 
-    private static long limit(Volume volume) {
+    private static long limitBytes(Volume volume) {
         return volume.getEmptyDir() == null || volume.getEmptyDir().getSizeLimit() == null
                 ? 0
                 : volume.getEmptyDir().getSizeLimit().getNumericalAmount().longValue();

@@ -33,7 +33,7 @@ public record ResourcePressure(String resource, Optional<String> threshold) {
 
     /** Returns disk pressure with a threshold of 10% of the node's disk. */
     public static ResourcePressure ofDisk(Node node) {
-        long all = PodRequests.amounts(node.getStatus().getCapacity()).getOrDefault(DISK, 0L);
+        long all = PodRequests.toAmounts(node.getStatus().getCapacity()).getOrDefault(DISK, 0L);
         return new ResourcePressure(DISK, Optional.of(Long.toString(all / 10)));
     }
 
@@ -49,8 +49,9 @@ public record ResourcePressure(String resource, Optional<String> threshold) {
         return selectVictimBy(
                 running,
                 pod -> resource.equals(PodRequests.MEMORY)
-                        ? PodContainers.longRunning(pod)
-                                .mapToLong(container -> usage.of(pod, container).memoryBytes())
+                        ? PodContainers.longRunningContainers(pod)
+                                .mapToLong(container ->
+                                        usage.containerUsage(pod, container).memoryBytes())
                                 .sum()
                         : 0);
     }
@@ -63,7 +64,7 @@ public record ResourcePressure(String resource, Optional<String> threshold) {
                 .map(pod -> new Candidate(
                         pod,
                         used.applyAsLong(pod)
-                                - PodRequests.of(pod.getSpec(), Map.of()).getOrDefault(resource, 0L)))
+                                - PodRequests.compute(pod.getSpec(), Map.of()).getOrDefault(resource, 0L)))
                 .min(Comparator.comparing((Candidate each) -> each.excess() <= 0)
                         .thenComparing(each -> CriticalPods.priority(each.pod()))
                         .thenComparing(each -> -each.excess())
@@ -83,7 +84,7 @@ public record ResourcePressure(String resource, Optional<String> threshold) {
                 amount -> message.append("Threshold quantity: %s, available: %s. ".formatted(amount, available)));
         if (resource.equals(PodRequests.MEMORY)) {
             for (Container container : victim.getSpec().getContainers()) {
-                long used = usage.of(victim, container).memoryBytes();
+                long used = usage.containerUsage(victim, container).memoryBytes();
                 Quantity request = request(container);
                 if (request.getNumericalAmount().compareTo(BigDecimal.valueOf(used)) < 0) {
                     message.append("Container %s was using %s, request is %s, has larger consumption of %s. "

@@ -15,14 +15,14 @@ final class Backpressure {
         this.channel = channel;
     }
 
-    void onReceived(int by) {
-        if (pendingBytes.addAndGet(by) > MAX_PENDING_BYTES) {
+    void onReceived(int bytes) {
+        if (pendingBytes.addAndGet(bytes) > MAX_PENDING_BYTES) {
             channel.config().setAutoRead(false);
         }
     }
 
-    void onConsumed(int by) {
-        if (pendingBytes.addAndGet(-by) <= MAX_PENDING_BYTES / 2) {
+    void onConsumed(int bytes) {
+        if (pendingBytes.addAndGet(-bytes) <= MAX_PENDING_BYTES / 2) {
             channel.config().setAutoRead(true);
         }
     }

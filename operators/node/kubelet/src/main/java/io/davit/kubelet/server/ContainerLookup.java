@@ -70,17 +70,17 @@ final class ContainerLookup {
     }
 
     /** Finds the same instance in the pod's current status; empty if the status no longer lists it. */
-    static Optional<ContainerInstance> refresh(Pod pod, ContainerInstance run) {
-        return PodContainers.status(pod, run.container().getName()).flatMap(status -> {
-            if (status.getState().getRunning() != null && run.id().equals(status.getContainerID())) {
-                return Optional.of(runningInstance(pod, run.container(), status));
+    static Optional<ContainerInstance> refresh(Pod pod, ContainerInstance instance) {
+        return PodContainers.status(pod, instance.container().getName()).flatMap(status -> {
+            if (status.getState().getRunning() != null && instance.id().equals(status.getContainerID())) {
+                return Optional.of(runningInstance(pod, instance.container(), status));
             }
             return Stream.of(status.getState(), status.getLastState())
                     .filter(Objects::nonNull)
                     .map(ContainerState::getTerminated)
-                    .filter(end -> end != null && run.id().equals(end.getContainerID()))
+                    .filter(end -> end != null && instance.id().equals(end.getContainerID()))
                     .findFirst()
-                    .map(end -> terminatedInstance(pod, run.container(), end));
+                    .map(end -> terminatedInstance(pod, instance.container(), end));
         });
     }
 

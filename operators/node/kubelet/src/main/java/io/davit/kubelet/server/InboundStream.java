@@ -15,7 +15,7 @@ final class InboundStream extends InputStream {
     private final Condition changed = lock.newCondition();
     private final Deque<byte[]> chunks = new ArrayDeque<>();
     private final Backpressure backpressure;
-    private int consumed;
+    private int consumedBytes;
     private boolean finished;
 
     /**
@@ -83,12 +83,12 @@ final class InboundStream extends InputStream {
                 changed.await();
             }
             byte[] chunk = chunks.element();
-            int count = Math.min(length, chunk.length - consumed);
-            System.arraycopy(chunk, consumed, to, offset, count);
-            consumed += count;
-            if (consumed == chunk.length) {
+            int count = Math.min(length, chunk.length - consumedBytes);
+            System.arraycopy(chunk, consumedBytes, to, offset, count);
+            consumedBytes += count;
+            if (consumedBytes == chunk.length) {
                 chunks.remove();
-                consumed = 0;
+                consumedBytes = 0;
                 backpressure.onConsumed(chunk.length);
             }
             return count;
@@ -104,7 +104,7 @@ final class InboundStream extends InputStream {
     public int available() {
         lock.lock();
         try {
-            return chunks.isEmpty() ? 0 : chunks.element().length - consumed;
+            return chunks.isEmpty() ? 0 : chunks.element().length - consumedBytes;
         } finally {
             lock.unlock();
         }

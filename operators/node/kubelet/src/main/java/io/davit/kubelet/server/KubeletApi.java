@@ -25,7 +25,7 @@ public final class KubeletApi {
 
     /** Creates a handler for several nodes that share a port. */
     public KubeletApi(ClusterView cluster, PodAccess access) {
-        this(cluster, access, KubeletApi::node);
+        this(cluster, access, KubeletApi::nodeName);
     }
 
     /** Creates a handler for one node. */
@@ -45,7 +45,7 @@ public final class KubeletApi {
             return;
         }
         String node = nodeResolver.apply(request);
-        KubeletAuth.check(request, node, cluster.api(node));
+        KubeletAuth.checkAccess(request, node, cluster.api(node));
         List<String> path = request.segments();
         switch (path.isEmpty() ? "" : path.getFirst()) {
             case "containerLogs" -> serveLogs(request, pod(path), segment(path, 3));
@@ -56,7 +56,7 @@ public final class KubeletApi {
                 request.respond(
                         200,
                         "application/json",
-                        StatsSummary.of(node, cluster, access.usage()).toString());
+                        StatsSummary.build(node, cluster, access.usage()).toString());
             case "metrics" -> {
                 if (!segment(path, 1).equals("resource")) {
                     throw notFound();
@@ -64,14 +64,14 @@ public final class KubeletApi {
                 request.respond(
                         200,
                         ResourceMetrics.CONTENT_TYPE,
-                        ResourceMetrics.of(StatsSummary.of(node, cluster, access.usage())));
+                        ResourceMetrics.render(StatsSummary.build(node, cluster, access.usage())));
             }
             default -> throw notFound();
         }
     }
 
     /** Returns the target node. The nodes share a port, so the requested host name identifies it. */
-    private static String node(KubeletExchange request) {
+    private static String nodeName(KubeletExchange request) {
         return request.header(HttpHeaderNames.HOST).split("[.:]", 2)[0];
     }
 
@@ -112,34 +112,38 @@ public final class KubeletApi {
         }
     }
 
-    private LogWriter logWriter(LogOptions options, ContainerInstance run, OutputStream to) {
-        return new LogWriter(options, () -> currentInstance(run), cluster::now, to);
+    private LogWriter logWriter(LogOptions options, ContainerInstance instance, OutputStream to) {
+        return new LogWriter(options, () -> currentInstance(instance), cluster::now, to);
     }
 
-    private void exec(KubeletExchange request, ContainerInstance run) throws IOException, InterruptedException {
+    private void exec(KubeletExchange request, ContainerInstance instance) throws IOException, InterruptedException {
         List<String> command = request.parameters("command");
         if (command.isEmpty()) {
             throw HttpStatusException.badRequest("you must specify a command for the container");
         }
-        RemoteCommandHandler.serve(request, streams -> access.exec(run, command, streams));
+        RemoteCommandHandler.serve(request, streams -> access.exec(instance, command, streams));
     }
 
-    private void attach(KubeletExchange request, ContainerInstance run) throws IOException, InterruptedException {
+    private void attach(KubeletExchange request, ContainerInstance instance) throws IOException, InterruptedException {
         RemoteCommandHandler.serve(request, streams -> {
-            access.attach(run, streams, logWriter(FOLLOW_NEW_LINES, run, streams.out()));
+            access.attach(instance, streams, logWriter(FOLLOW_NEW_LINES, instance, streams.out()));
             return 0;
         });
     }
 
     /** Returns the current state of the container instance, which counts as terminated if its pod is deleted. */
-    private ContainerInstance currentInstance(ContainerInstance run) {
-        return run.finishedAt().isPresent()
-                ? run
+    private ContainerInstance currentInstance(ContainerInstance instance) {
+        return instance.finishedAt().isPresent()
+                ? instance
                 : cluster.pod(
-                                run.pod().getMetadata().getNamespace(),
-                                run.pod().getMetadata().getName())
-                        .flatMap(pod -> ContainerLookup.refresh(pod, run))
+                                instance.pod().getMetadata().getNamespace(),
+                                instance.pod().getMetadata().getName())
+                        .flatMap(pod -> ContainerLookup.refresh(pod, instance))
                         .orElseGet(() -> new ContainerInstance(
-                                run.pod(), run.container(), run.id(), run.startedAt(), Optional.of(cluster.now())));
+                                instance.pod(),
+                                instance.container(),
+                                instance.id(),
+                                instance.startedAt(),
+                                Optional.of(cluster.now())));
     }
 }

@@ -25,14 +25,14 @@ import org.jspecify.annotations.Nullable;
  */
 final class KubeletAuth {
 
-    private static final String JSON = "application/json";
+    private static final String APPLICATION_JSON = "application/json";
 
     private record User(String name, List<String> groups) {}
 
     private KubeletAuth() {}
 
     /** Rejects the request unless it is authenticated and authorized. */
-    static void check(KubeletExchange request, String node, ClusterClient api) {
+    static void checkAccess(KubeletExchange request, String node, ClusterClient api) {
         User user = authenticate(request, api);
         String part = subresource(request.path());
         // a WebSocket upgrade uses GET, but is not read-only
@@ -53,7 +53,7 @@ final class KubeletAuth {
         boolean allowed = api.send(
                         "POST",
                         "/apis/authorization.k8s.io/v1/subjectaccessreviews",
-                        JSON,
+                        APPLICATION_JSON,
                         review,
                         SubjectAccessReview.class)
                 .getStatus()
@@ -85,8 +85,12 @@ final class KubeletAuth {
                 .withToken(authorization.substring("Bearer ".length()).strip())
                 .endSpec()
                 .build();
-        TokenReview review =
-                api.send("POST", "/apis/authentication.k8s.io/v1/tokenreviews", JSON, tokenReview, TokenReview.class);
+        TokenReview review = api.send(
+                "POST",
+                "/apis/authentication.k8s.io/v1/tokenreviews",
+                APPLICATION_JSON,
+                tokenReview,
+                TokenReview.class);
         if (!Boolean.TRUE.equals(review.getStatus().getAuthenticated())) {
             throw HttpStatusException.unauthorized();
         }

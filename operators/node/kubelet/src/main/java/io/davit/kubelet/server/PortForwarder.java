@@ -43,8 +43,9 @@ final class PortForwarder {
                     List.of(WebSocketTunnel.SPDY), new WebSocketTunnel(), ProtocolUpgrade.spdyCodec(), streams);
             serve(streams);
         } else {
-            List<Integer> ports =
-                    request.parameters("port").stream().map(PortForwarder::port).toList();
+            List<Integer> ports = request.parameters("port").stream()
+                    .map(PortForwarder::parsePort)
+                    .toList();
             if (ports.isEmpty()) {
                 throw HttpStatusException.badRequest("query parameter \"port\" is required");
             }
@@ -52,7 +53,7 @@ final class PortForwarder {
         }
     }
 
-    private static int port(String text) {
+    private static int parsePort(String text) {
         if (text.matches("\\d{1,5}") && Integer.parseInt(text) > 0 && Integer.parseInt(text) < 1 << 16) {
             return Integer.parseInt(text);
         }
@@ -82,7 +83,7 @@ final class PortForwarder {
     private void connect(SpdyStreams.Stream data, SpdyStreams.Stream errors) {
         try (errors;
                 data) {
-            connect(port(data.header("port")), data.in(), data.out(), errors.out());
+            connect(parsePort(data.header("port")), data.in(), data.out(), errors.out());
         } catch (IOException | HttpStatusException e) {
             // the client disconnected, or its request was invalid
         }

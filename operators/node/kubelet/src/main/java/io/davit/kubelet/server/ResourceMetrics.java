@@ -20,7 +20,7 @@ final class ResourceMetrics {
         this.timestamp = time.toEpochMilli();
     }
 
-    static String of(JsonNode summary) {
+    static String render(JsonNode summary) {
         ResourceMetrics metrics =
                 new ResourceMetrics(Instant.parse(summary.at("/node/cpu/time").asText()));
         metrics.addUsage("node", "", summary.path("node"));
@@ -36,7 +36,7 @@ final class ResourceMetrics {
                 String containerLabels =
                         "{container=\"%s\",%s}".formatted(container.path("name").asText(), labels);
                 metrics.addUsage("container", containerLabels, container);
-                metrics.add(
+                metrics.addSample(
                         "container_start_time_seconds",
                         "gauge",
                         containerLabels,
@@ -49,16 +49,16 @@ final class ResourceMetrics {
     private void addUsage(String prefix, String labels, JsonNode stats) {
         JsonNode cpu = stats.at("/cpu/usageCoreNanoSeconds");
         if (cpu.isNumber()) {
-            add(prefix + "_cpu_usage_seconds_total", "counter", labels, cpu.asDouble() / 1e9);
+            addSample(prefix + "_cpu_usage_seconds_total", "counter", labels, cpu.asDouble() / 1e9);
         }
-        add(
+        addSample(
                 prefix + "_memory_working_set_bytes",
                 "gauge",
                 labels,
                 stats.at("/memory/workingSetBytes").asLong());
     }
 
-    private void add(String name, String type, String labels, Number value) {
+    private void addSample(String name, String type, String labels, Number value) {
         metricFamilies
                 .computeIfAbsent(name, any -> new StringBuilder("# TYPE " + name + " " + type + "\n"))
                 .append(name + labels + " " + value + " " + timestamp + "\n");

@@ -38,7 +38,7 @@ final class SpdyStreams extends SimpleChannelInboundHandler<SpdyFrame> {
     private final BlockingChannelWriter writer;
     private final Backpressure backpressure;
     private final Map<Integer, Stream> streams = new ConcurrentHashMap<>();
-    private final BlockingQueue<Stream> opened = new LinkedBlockingQueue<>();
+    private final BlockingQueue<Stream> acceptQueue = new LinkedBlockingQueue<>();
 
     SpdyStreams(BlockingChannelWriter writer) {
         this.writer = writer;
@@ -82,13 +82,13 @@ final class SpdyStreams extends SimpleChannelInboundHandler<SpdyFrame> {
 
     /** Waits for the next stream that the client opens. */
     Stream accept() throws InterruptedException {
-        return opened.take();
+        return acceptQueue.take();
     }
 
     /** Waits for the next stream, and returns null on timeout. */
     @Nullable
     Stream poll(long seconds) throws InterruptedException {
-        return opened.poll(seconds, TimeUnit.SECONDS);
+        return acceptQueue.poll(seconds, TimeUnit.SECONDS);
     }
 
     @Override
@@ -133,7 +133,7 @@ final class SpdyStreams extends SimpleChannelInboundHandler<SpdyFrame> {
         // Clients cannot parse a frame without headers.
         reply.headers().set("status", "200");
         context.writeAndFlush(reply);
-        opened.add(stream);
+        acceptQueue.add(stream);
     }
 
     @Override

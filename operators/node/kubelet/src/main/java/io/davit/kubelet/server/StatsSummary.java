@@ -6,7 +6,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.davit.kubelet.access.ClusterView;
 import io.davit.kubelet.access.PodContainers;
 import io.davit.kubelet.access.ResourceUsage;
-import io.davit.kubelet.access.ResourceUsage.Amount;
+import io.davit.kubelet.access.ResourceUsage.Usage;
 import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.ContainerStatus;
 import io.fabric8.kubernetes.api.model.Pod;
@@ -15,41 +15,40 @@ import java.time.Instant;
 /** Builds the resource usage of a node and its pods for {@code /stats/summary}. */
 final class StatsSummary {
 
-    private static final Amount ZERO = new Amount(0, 0);
+    private static final Usage ZERO = new Usage(0, 0);
 
-    private final String time;
+    private final String timestamp;
     private final ResourceUsage usage;
 
     private StatsSummary(Instant time, ResourceUsage usage) {
-        this.time = time.toString();
+        this.timestamp = time.toString();
         this.usage = usage;
     }
 
-    static ObjectNode of(String node, ClusterView cluster, ResourceUsage usage) {
+    static ObjectNode build(String node, ClusterView cluster, ResourceUsage usage) {
         StatsSummary summary = new StatsSummary(cluster.now(), usage);
         ObjectNode all = JsonNodeFactory.instance.objectNode();
         ObjectNode ofNode = all.putObject("node").put("nodeName", node);
         ArrayNode pods = all.putArray("pods");
-        Amount sum = ZERO;
+        Usage sum = ZERO;
         for (Pod pod : cluster.pods()) {
             if (node.equals(pod.getSpec().getNodeName()) && pod.getStatus() != null) {
-                sum = sum.plus(summary.add(pod, pods.addObject()));
+                sum = sum.plus(summary.writePodStats(pod, pods.addObject()));
             }
         }
-        summary.writeUsage(ofNode, usage.ofNode().orElse(sum));
+        summary.writeUsage(ofNode, usage.nodeUsage().orElse(sum));
         return all;
     }
 
-    private Amount add(Pod pod, ObjectNode described) {
-        described
-                .putObject("podRef")
+    private Usage writePodStats(Pod pod, ObjectNode podStats) {
+        podStats.putObject("podRef")
                 .put("name", pod.getMetadata().getName())
                 .put("namespace", pod.getMetadata().getNamespace())
                 .put("uid", pod.getMetadata().getUid());
-        described.put("startTime", pod.getStatus().getStartTime());
-        ArrayNode containers = described.putArray("containers");
-        Amount sum = ZERO;
-        for (Container each : PodContainers.longRunning(pod).toList()) {
+        podStats.put("startTime", pod.getStatus().getStartTime());
+        ArrayNode containers = podStats.putArray("containers");
+        Usage sum = ZERO;
+        for (Container each : PodContainers.longRunningContainers(pod).toList()) {
             ContainerStatus status = PodContainers.status(pod, each.getName()).orElse(null);
             if (status == null || status.getState() == null || status.getState().getRunning() == null) {
                 continue;
@@ -58,21 +57,21 @@ final class StatsSummary {
                     .addObject()
                     .put("name", status.getName())
                     .put("startTime", status.getState().getRunning().getStartedAt());
-            Amount containerUsage = usage.of(pod, each);
+            Usage containerUsage = usage.containerUsage(pod, each);
             writeUsage(container, containerUsage);
             sum = sum.plus(containerUsage);
         }
-        writeUsage(described, sum);
+        writeUsage(podStats, sum);
         return sum;
     }
 
-    private void writeUsage(ObjectNode of, Amount amount) {
-        ObjectNode cpu = of.putObject("cpu").put("time", time).put("usageNanoCores", amount.nanoCores());
+    private void writeUsage(ObjectNode stats, Usage amount) {
+        ObjectNode cpu = stats.putObject("cpu").put("time", timestamp).put("usageNanoCores", amount.nanoCores());
         if (amount.cpuNanos() > 0) {
             cpu.put("usageCoreNanoSeconds", amount.cpuNanos());
         }
-        of.putObject("memory")
-                .put("time", time)
+        stats.putObject("memory")
+                .put("time", timestamp)
                 .put("usageBytes", amount.memoryBytes())
                 .put("workingSetBytes", amount.memoryBytes());
     }

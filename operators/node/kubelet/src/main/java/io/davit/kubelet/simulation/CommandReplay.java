@@ -20,8 +20,8 @@ final class CommandReplay extends OutputStream implements ShellEnvironment {
 
     private static final int MAX_LINE_LENGTH = 16 * 1024;
 
-    private final ShellEnvironment network;
-    private final LogConsumer lines;
+    private final ShellEnvironment environment;
+    private final LogConsumer logConsumer;
     private final ByteArrayOutputStream line = new ByteArrayOutputStream();
     private Instant time;
     private Instant until;
@@ -36,9 +36,9 @@ final class CommandReplay extends OutputStream implements ShellEnvironment {
         }
     }
 
-    CommandReplay(ShellEnvironment network, LogConsumer lines, Instant start) {
-        this.network = network;
-        this.lines = lines;
+    CommandReplay(ShellEnvironment environment, LogConsumer logConsumer, Instant start) {
+        this.environment = environment;
+        this.logConsumer = logConsumer;
         this.time = start;
         this.until = start.minusNanos(1);
     }
@@ -47,7 +47,7 @@ final class CommandReplay extends OutputStream implements ShellEnvironment {
     void advanceTo(Instant next) throws IOException, InterruptedException {
         time = next;
         while (time.isAfter(until)) {
-            Optional<Instant> more = lines.nextCutoff();
+            Optional<Instant> more = logConsumer.nextCutoff();
             until = more.orElseThrow(ReplayStoppedException::new);
         }
     }
@@ -67,19 +67,19 @@ final class CommandReplay extends OutputStream implements ShellEnvironment {
     }
 
     @Override
-    public List<String> resolve(String name) {
-        return network.resolve(name);
+    public List<String> resolveHost(String name) {
+        return environment.resolveHost(name);
     }
 
     @Override
-    public Page get(String host, int port, String path) throws IOException {
-        return network.get(host, port, path);
+    public HttpResult httpGet(String host, int port, String path) throws IOException {
+        return environment.httpGet(host, port, path);
     }
 
     @Override
     public void write(int single) throws IOException {
         if (single == '\n') {
-            lines.writeLine(time, line.toString(StandardCharsets.UTF_8));
+            logConsumer.writeLine(time, line.toString(StandardCharsets.UTF_8));
             line.reset();
         } else if (line.size() < MAX_LINE_LENGTH) {
             line.write(single);

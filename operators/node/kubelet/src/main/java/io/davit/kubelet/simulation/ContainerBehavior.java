@@ -60,7 +60,7 @@ record ContainerBehavior(
         Optional<SleepScript> script =
                 MainProcess.isInteractive(container) ? Optional.empty() : SleepScript.of(container);
         Optional<Duration> defaultValue =
-                isJobPod(pod) || isInit(pod, container) ? Optional.of(JOB_DURATION) : Optional.empty();
+                isJobPod(pod) || isInitContainer(pod, container) ? Optional.of(JOB_DURATION) : Optional.empty();
         Optional<String> code = annotation(pod, container, "exit-code");
         boolean tooLarge = exceedsMemoryLimit(pod, container);
         Optional<Duration> runs = durationAnnotation(pod, container, "run-for")
@@ -75,7 +75,7 @@ record ContainerBehavior(
                 runs,
                 tooLarge
                         ? SIGKILL_EXIT_CODE
-                        : code.map(ContainerBehavior::exitCode)
+                        : code.map(ContainerBehavior::parseExitCode)
                                 .or(() -> script.map(SleepScript::exitCode))
                                 .orElse(0),
                 durationAnnotation(pod, container, "stop-after").orElse(Duration.ZERO),
@@ -115,7 +115,7 @@ record ContainerBehavior(
         return false;
     }
 
-    private static boolean isInit(Pod pod, Container container) {
+    private static boolean isInitContainer(Pod pod, Container container) {
         return pod.getSpec().getInitContainers().contains(container) && !"Always".equals(container.getRestartPolicy());
     }
 
@@ -157,7 +157,7 @@ record ContainerBehavior(
         };
     }
 
-    private static int exitCode(String text) {
+    private static int parseExitCode(String text) {
         try {
             int code = Integer.parseInt(text);
             if (code >= 0 && code <= 255) {

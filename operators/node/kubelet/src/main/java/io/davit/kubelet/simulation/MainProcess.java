@@ -15,7 +15,7 @@ final class MainProcess {
     private MainProcess() {}
 
     /** Returns the container's command; empty if it runs the image's default server. */
-    static List<String> of(Container container) {
+    static List<String> commandOf(Container container) {
         List<String> words = new ArrayList<>(container.getCommand());
         words.addAll(container.getArgs());
         String image = container.getImage().replaceAll(".*/", "").replaceAll("[:@].*", "");

@@ -52,11 +52,11 @@ final class PodFiles {
                 pod.getSpec().getHostname(), pod.getMetadata().getName());
     }
 
-    ContainerFileSystem of(ContainerInstance run) {
+    ContainerFileSystem fileSystemOf(ContainerInstance instance) {
         forgetDeletedPods();
-        return files(
-                run,
-                writableDisks.computeIfAbsent(run.pod().getMetadata().getUid(), any -> new ConcurrentHashMap<>()),
+        return buildFileSystem(
+                instance,
+                writableDisks.computeIfAbsent(instance.pod().getMetadata().getUid(), any -> new ConcurrentHashMap<>()),
                 true);
     }
 
@@ -66,10 +66,10 @@ final class PodFiles {
     }
 
     /** Runs an action on the files as they were when the container started, and discards its writes. */
-    void withTransientFiles(ContainerInstance run, FileAction use) throws IOException, InterruptedException {
+    void withTransientFiles(ContainerInstance instance, FileAction use) throws IOException, InterruptedException {
         Map<String, Disk> disks = new HashMap<>();
         try {
-            use.accept(files(run, disks, false));
+            use.accept(buildFileSystem(instance, disks, false));
         } finally {
             disks.values().forEach(Disk::clear);
         }
@@ -78,12 +78,14 @@ final class PodFiles {
     /**
      * @param persistent whether PVCs contain the files that were written to them
      */
-    private ContainerFileSystem files(ContainerInstance run, Map<String, Disk> disks, boolean persistent) {
-        Pod pod = run.pod();
+    private ContainerFileSystem buildFileSystem(
+            ContainerInstance instance, Map<String, Disk> disks, boolean persistent) {
+        Pod pod = instance.pod();
         ClusterClient api = cluster.api(pod.getSpec().getNodeName());
-        Disk containerDisk = disks.computeIfAbsent("container " + run.id(), any -> rootDisk(pod, run.startedAt()));
+        Disk containerDisk =
+                disks.computeIfAbsent("container " + instance.id(), any -> rootDisk(pod, instance.startedAt()));
         Map<String, Disk> mounted = new HashMap<>();
-        for (VolumeMount mount : run.container().getVolumeMounts()) {
+        for (VolumeMount mount : instance.container().getVolumeMounts()) {
             pod.getSpec().getVolumes().stream()
                     .filter(volume -> volume.getName().equals(mount.getName()))
                     .findFirst()
@@ -91,10 +93,11 @@ final class PodFiles {
                         if (persistent && volume.getPersistentVolumeClaim() != null) {
                             String claim = volume.getPersistentVolumeClaim().getClaimName();
                             mounted.put(
-                                    path(mount),
-                                    pvcDisks.of(api, pod.getMetadata().getNamespace(), claim));
+                                    mountPath(mount),
+                                    pvcDisks.diskFor(api, pod.getMetadata().getNamespace(), claim));
                         } else {
-                            mount(new VolumeContents(api, pod, run.startedAt()), volume, mount, disks, mounted);
+                            mountVolume(
+                                    new VolumeContents(api, pod, instance.startedAt()), volume, mount, disks, mounted);
                         }
                     });
         }
@@ -153,18 +156,18 @@ final class PodFiles {
                 """.formatted(pod.getMetadata().getNamespace());
     }
 
-    private static String path(VolumeMount mount) {
+    private static String mountPath(VolumeMount mount) {
         return mount.getMountPath().replaceAll("/+$", "");
     }
 
-    private static void mount(
+    private static void mountVolume(
             VolumeContents source,
             Volume volume,
             VolumeMount mount,
             Map<String, Disk> disks,
             Map<String, Disk> mounted) {
         Map<String, Supplier<byte[]>> files = source.files(volume);
-        String path = path(mount);
+        String path = mountPath(mount);
         if (files == null) {
             mounted.put(path, disks.computeIfAbsent("volume " + volume.getName(), any -> Disk.writable()));
             return;

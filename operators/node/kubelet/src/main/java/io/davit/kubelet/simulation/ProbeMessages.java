@@ -16,7 +16,7 @@ final class ProbeMessages {
     /**
      * @param listens whether the container accepts connections
      */
-    static String of(Pod pod, Container container, Probe probe, boolean listens) {
+    static String failureMessage(Pod pod, Container container, Probe probe, boolean listens) {
         String host = pod.getStatus() == null
                 ? ""
                 : Objects.requireNonNullElse(pod.getStatus().getPodIP(), "");
@@ -24,7 +24,8 @@ final class ProbeMessages {
             if (listens) {
                 return "HTTP probe failed with statuscode: 503";
             }
-            String address = host + ":" + port(container, probe.getHttpGet().getPort());
+            String address =
+                    host + ":" + resolvePort(container, probe.getHttpGet().getPort());
             String scheme = Objects.requireNonNullElse(probe.getHttpGet().getScheme(), "HTTP")
                             .equals("HTTPS")
                     ? "https"
@@ -34,7 +35,7 @@ final class ProbeMessages {
         }
         if (probe.getTcpSocket() != null) {
             return connectionRefused(
-                    host + ":" + port(container, probe.getTcpSocket().getPort()));
+                    host + ":" + resolvePort(container, probe.getTcpSocket().getPort()));
         }
         if (probe.getGrpc() != null) {
             return listens
@@ -52,7 +53,7 @@ final class ProbeMessages {
         return "dial tcp " + address + ": connect: connection refused";
     }
 
-    private static @Nullable Object port(Container container, IntOrString port) {
+    private static @Nullable Object resolvePort(Container container, IntOrString port) {
         return port.getStrVal() == null
                 ? port.getIntVal()
                 : container.getPorts().stream()

@@ -15,7 +15,7 @@ final class PvcDisks {
     /** By the PVC's UID, so that a new PVC with the same name starts empty. */
     private final Map<String, Disk> disks = new LinkedHashMap<>(16, 0.75f, true);
 
-    Disk of(ClusterClient api, String namespace, String name) {
+    Disk diskFor(ClusterClient api, String namespace, String name) {
         String uid = api.get(PersistentVolumeClaim.class, namespace, name)
                 .map(claim -> claim.getMetadata().getUid())
                 .orElse(namespace + "/" + name);

@@ -47,7 +47,7 @@ final class SimulatedLog {
     private record Series(Duration initialDelay, Duration period, String text) {
 
         /** Returns the lines after {@code from}, up to {@code to}. */
-        Stream<Line> between(Instant start, Instant from, Instant to) {
+        Stream<Line> linesBetween(Instant start, Instant from, Instant to) {
             Instant begin = start.plus(initialDelay);
             if (period.isZero()) {
                 return begin.isAfter(from) && !begin.isAfter(to) ? Stream.of(new Line(begin, text)) : Stream.empty();
@@ -60,20 +60,20 @@ final class SimulatedLog {
     }
 
     /** Returns whether the pod specifies its container's log. */
-    static boolean hasCustomLog(ContainerInstance run) {
-        return ContainerBehavior.annotation(run.pod(), run.container(), ANNOTATION)
+    static boolean hasCustomLog(ContainerInstance instance) {
+        return ContainerBehavior.annotation(instance.pod(), instance.container(), ANNOTATION)
                 .isPresent();
     }
 
-    static SimulatedLog of(ContainerInstance run) {
-        Optional<String> written = ContainerBehavior.annotation(run.pod(), run.container(), ANNOTATION);
+    static SimulatedLog of(ContainerInstance instance) {
+        Optional<String> written = ContainerBehavior.annotation(instance.pod(), instance.container(), ANNOTATION);
         return new SimulatedLog(
-                run,
+                instance,
                 written.map(text -> text.strip()
                                 .lines()
                                 .map(SimulatedLog::parseSeries)
                                 .toList())
-                        .orElseGet(() -> serverSeries(run.container())));
+                        .orElseGet(() -> serverSeries(instance.container())));
     }
 
     private static Series parseSeries(String line) {
@@ -111,9 +111,9 @@ final class SimulatedLog {
     }
 
     /** Returns the lines after {@code from}, up to {@code to}. */
-    List<Line> between(Instant from, Instant to) {
+    List<Line> linesBetween(Instant from, Instant to) {
         return allSeries.stream()
-                .flatMap(series -> series.between(run.startedAt(), from, to))
+                .flatMap(series -> series.linesBetween(run.startedAt(), from, to))
                 .sorted(BY_TIME)
                 .toList();
     }

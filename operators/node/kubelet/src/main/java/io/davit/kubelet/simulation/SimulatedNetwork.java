@@ -50,7 +50,7 @@ final class SimulatedNetwork implements ShellEnvironment {
     }
 
     @Override
-    public List<String> resolve(String name) {
+    public List<String> resolveHost(String name) {
         return name.equals("localhost")
                 ? List.of(LOOPBACK)
                 : PodResolver.of(pod)
@@ -59,14 +59,14 @@ final class SimulatedNetwork implements ShellEnvironment {
     }
 
     @Override
-    public Page get(String host, int port, String path) throws IOException {
+    public HttpResult httpGet(String host, int port, String path) throws IOException {
         boolean isHostName = Ip.lenient(host) == null;
-        List<String> addresses = isHostName ? resolve(host) : List.of(host);
+        List<String> addresses = isHostName ? resolveHost(host) : List.of(host);
         if (addresses.isEmpty()) {
             throw unknownHost(host);
         }
         String address = addresses.getFirst();
-        if (address.equals(LOOPBACK) || IpAddresses.of(pod).contains(address)) {
+        if (address.equals(LOOPBACK) || IpAddresses.ipsOf(pod).contains(address)) {
             return connect(pod, host, port, path);
         }
         ConnectionTrace trace = trace(host, port);
@@ -95,9 +95,9 @@ final class SimulatedNetwork implements ShellEnvironment {
         }
     }
 
-    private Page connect(Pod to, String host, int port, String path) throws ConnectException {
+    private HttpResult connect(Pod to, String host, int port, String path) throws ConnectException {
         try {
-            return servers.get(to, port, path);
+            return servers.httpGet(to, port, path);
         } catch (ConnectException e) {
             throw connectFailure(host, "Connection refused");
         }

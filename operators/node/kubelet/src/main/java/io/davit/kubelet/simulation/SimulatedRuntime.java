@@ -45,7 +45,7 @@ public final class SimulatedRuntime implements ContainerRuntime {
 
     @Override
     public PodAccess access(ClusterView cluster) {
-        return new SimulatedAccess(cluster, (run, code) -> {
+        return new SimulatedPodAccess(cluster, (run, code) -> {
             synchronized (shellExits) {
                 shellExits.put(run.id(), Exited.of(code, cluster.now()));
             }
@@ -127,7 +127,7 @@ public final class SimulatedRuntime implements ContainerRuntime {
                     failed.name(),
                     failed.probe(),
                     ProbeTimeline.failureThreshold(failed.probe()),
-                    ProbeMessages.of(pod, container, failed.probe(), listens),
+                    ProbeMessages.failureMessage(pod, container, failed.probe(), listens),
                     failed.time());
         }
         boolean ready = !probeTimeline.readyAt().isAfter(now)
@@ -150,7 +150,7 @@ public final class SimulatedRuntime implements ContainerRuntime {
             Pod pod, Container container, ProbeTimeline probeTimeline, Instant now) {
         boolean listens = !probeTimeline.succeedsFrom().isAfter(now);
         return container.getReadinessProbe() != null && (listens || probeTimeline.failsReadinessInitially())
-                ? Optional.of(ProbeMessages.of(pod, container, container.getReadinessProbe(), listens))
+                ? Optional.of(ProbeMessages.failureMessage(pod, container, container.getReadinessProbe(), listens))
                 : Optional.empty();
     }
 

@@ -3,7 +3,7 @@ package io.davit.kubelet.simulation;
 import io.davit.kubelet.access.ClusterView;
 import io.davit.kubelet.access.PodContainers;
 import io.davit.kubelet.simulation.shell.Shell;
-import io.davit.kubelet.simulation.shell.ShellEnvironment.Page;
+import io.davit.kubelet.simulation.shell.ShellEnvironment.HttpResult;
 import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.ContainerState;
 import io.fabric8.kubernetes.api.model.ContainerStatus;
@@ -56,10 +56,10 @@ final class SimulatedServers {
                 .orElseThrow(() -> new ConnectException("Connection refused"));
     }
 
-    Page get(Pod pod, int port, String path) throws ConnectException {
+    HttpResult httpGet(Pod pod, int port, String path) throws ConnectException {
         Container container = listeningContainer(pod, port);
         if (isUnhealthy(pod, container)) {
-            return new Page(503, "Service Unavailable\n");
+            return new HttpResult(503, "Service Unavailable\n");
         }
         String page = ContainerBehavior.annotation(pod, container, ANNOTATION)
                 .map(text -> text.endsWith("\n") ? text : text + "\n")
@@ -67,7 +67,7 @@ final class SimulatedServers {
                         .formatted(container.getImage(), pod.getMetadata().getName(), path));
         PodContainers.status(pod, container.getName())
                 .ifPresent(status -> appendLog(status.getContainerID(), "GET " + path + " 200"));
-        return new Page(200, page);
+        return new HttpResult(200, page);
     }
 
     /** Returns whether the container is running and its readiness delay has passed. */
@@ -97,7 +97,7 @@ final class SimulatedServers {
         Stream.of(container.getStartupProbe(), container.getReadinessProbe(), container.getLivenessProbe())
                 .flatMap(probe -> port(probe).stream())
                 .forEach(ports::add);
-        return ports.isEmpty() ? !Shell.supports(MainProcess.of(container)) : ports.contains(port);
+        return ports.isEmpty() ? !Shell.supports(MainProcess.commandOf(container)) : ports.contains(port);
     }
 
     private static Optional<Integer> port(@Nullable Probe probe) {

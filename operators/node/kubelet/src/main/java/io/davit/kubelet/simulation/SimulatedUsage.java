@@ -64,7 +64,7 @@ final class SimulatedUsage implements ResourceUsage {
     }
 
     @Override
-    public Amount of(Pod pod, Container container) {
+    public Usage containerUsage(Pod pod, Container container) {
         WorkloadGroup group = groups.get(Objects.requireNonNullElse(workload(pod), ""));
         long cpu = group != null
                         && group.sharedCpu > 0
@@ -76,7 +76,7 @@ final class SimulatedUsage implements ResourceUsage {
                         .orElseGet(() -> halfOfRequest(container, "cpu", NANO, IDLE_CPU));
         long memory = fromAnnotation(pod, container, "memory", BigDecimal.ONE)
                 .orElseGet(() -> halfOfRequest(container, "memory", BigDecimal.ONE, IDLE_MEMORY));
-        return new Amount(cpu, memory);
+        return new Usage(cpu, memory);
     }
 
     /** Parses an annotation; empty if it is invalid, so that one typo does not hide the usage of other pods. */

@@ -40,7 +40,7 @@ record SleepScript(Duration runTime, int exitCode) {
             Matcher sleep = SLEEP.matcher(command);
             Matcher exit = EXIT.matcher(command);
             if (sleep.matches()) {
-                time = time.plus(duration(Long.parseLong(sleep.group(1)), sleep.group(2)));
+                time = time.plus(parseDuration(Long.parseLong(sleep.group(1)), sleep.group(2)));
             } else if (exit.matches()) {
                 return Optional.of(new SleepScript(time, Integer.parseInt(exit.group(1)) & 0xff));
             } else if (command.equals("false") || command.equals("/bin/false")) {
@@ -52,7 +52,7 @@ record SleepScript(Duration runTime, int exitCode) {
         return Optional.of(new SleepScript(time, 0));
     }
 
-    private static Duration duration(long amount, String unit) {
+    private static Duration parseDuration(long amount, String unit) {
         return switch (unit) {
             case "m" -> Duration.ofMinutes(amount);
             case "h" -> Duration.ofHours(amount);

@@ -21,7 +21,7 @@ class NodeFitTest {
             spec: {taints: [%s]}
             status: {allocatable: {cpu: "4", memory: 8Gi, pods: "%d"}}
             """;
-    private static final PodSpec ADMITTED = spec("{}", "{cpu: 3900m, memory: 1Gi}", 80);
+    private static final PodSpec ADMITTED_POD = spec("{}", "{cpu: 3900m, memory: 1Gi}", 80);
 
     private static PodSpec spec(String more, String requests, int port) {
         PodSpec spec = YAML.unmarshal("--- " + more, PodSpec.class);
@@ -48,8 +48,8 @@ class NodeFitTest {
                 "2 | {nodeSelector: {disk: hdd}} | {} | NodeAffinity | Predicate NodeAffinity failed: node(s) didn't match Pod's node affinity/selector",
                 "2 | {os: {name: windows}} | {} | PodOSNotSupported | Failed to admit pod as the OS field doesn't match node OS",
             })
-    void reportsTheFirstRejectionReason(int room, String more, String requests, String reason, String message) {
-        assertFit("", room, spec(more, requests, 81), reason, message);
+    void reportsTheFirstRejectionReason(int capacity, String more, String requests, String reason, String message) {
+        assertFit("", capacity, spec(more, requests, 81), reason, message);
     }
 
     @ParameterizedTest
@@ -61,13 +61,13 @@ class NodeFitTest {
                 "81 | NoSchedule | | ",
                 "81 | NoExecute | TaintToleration | Predicate TaintToleration failed: node(s) had taints that the pod didn't tolerate",
             })
-    void rejectsPodsForPortsAndTaints(int port, String effect, String reason, String message) {
+    void rejectsHostPortConflictsAndNoExecuteTaints(int port, String effect, String reason, String message) {
         assertFit("{key: k, effect: " + effect + "}", 2, spec("{}", "{}", port), reason, message);
     }
 
-    private static void assertFit(String taint, int room, PodSpec desired, String reason, String message) {
-        Node node = YAML.unmarshal(NODE.formatted(taint, room), Node.class);
-        assertThat(new NodeFit(node, List.of(PodFootprint.of(ADMITTED)))
+    private static void assertFit(String taint, int capacity, PodSpec desired, String reason, String message) {
+        Node node = YAML.unmarshal(NODE.formatted(taint, capacity), Node.class);
+        assertThat(new NodeFit(node, List.of(PodFootprint.of(ADMITTED_POD)))
                         .findRejection(desired, PodFootprint.of(desired)))
                 .isEqualTo(Optional.ofNullable(reason).map(any -> new Rejection(reason, message)));
     }

@@ -3,7 +3,7 @@ package io.davit.kubelet.eviction;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.davit.kubelet.access.ResourceUsage;
-import io.davit.kubelet.access.ResourceUsage.Amount;
+import io.davit.kubelet.access.ResourceUsage.Usage;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.client.utils.KubernetesSerialization;
 import java.util.ArrayList;
@@ -20,14 +20,14 @@ class EvictionTest {
     private static final KubernetesSerialization YAML = new KubernetesSerialization();
     private static final long MEGABYTE = 1 << 20;
     private static final ResourceUsage USAGE =
-            (pod, container) -> new Amount(0, Long.parseLong(pod.getMetadata().getName()) * MEGABYTE);
+            (pod, container) -> new Usage(0, Long.parseLong(pod.getMetadata().getName()) * MEGABYTE);
 
-    private static Pod pod(int uses, String quality, int priority, String requests) {
+    private static Pod pod(int uses, String qosClass, int priority, String requests) {
         return YAML.unmarshal("""
                 metadata: {name: "%d", uid: "%s-%d"}
                 spec: {priority: %d, containers: [{name: c, resources: {requests: {%s}}}]}
                 status: {qosClass: %s}
-                """.formatted(uses, quality, uses, priority, requests, quality), Pod.class);
+                """.formatted(uses, qosClass, uses, priority, requests, qosClass), Pod.class);
     }
 
     private static List<String> names(List<Pod> pods) {
@@ -64,7 +64,7 @@ class EvictionTest {
     }
 
     @Test
-    void aCriticalPodPreemptsAsFewAsPossible() {
+    void aCriticalPodPreemptsAsFewPodsAsPossible() {
         Pod critical = pod(1, "Burstable", 2_000_001_000, "cpu: 500m");
         List<Pod> running = List.of(
                 pod(1, "Guaranteed", 0, "cpu: 1"),
@@ -74,13 +74,13 @@ class EvictionTest {
                 pod(5, "BestEffort", 0, ""),
                 pod(6, "Burstable", 2_000_001_000, "cpu: 2"));
 
-        assertThat(names(CriticalPodPreemption.victims(critical, Map.of("cpu", 500L), running)))
+        assertThat(names(CriticalPodPreemption.selectVictims(critical, Map.of("cpu", 500L), running)))
                 .containsExactly("4");
-        assertThat(names(CriticalPodPreemption.victims(critical, Map.of("cpu", 1_500L), running)))
+        assertThat(names(CriticalPodPreemption.selectVictims(critical, Map.of("cpu", 1_500L), running)))
                 .containsExactly("1", "4");
-        assertThat(names(CriticalPodPreemption.victims(critical, Map.of("pods", 1L), running)))
+        assertThat(names(CriticalPodPreemption.selectVictims(critical, Map.of("pods", 1L), running)))
                 .containsExactly("5");
-        assertThat(CriticalPodPreemption.victims(critical, Map.of("cpu", 2_300L), running))
+        assertThat(CriticalPodPreemption.selectVictims(critical, Map.of("cpu", 2_300L), running))
                 .as("it would not help")
                 .isEmpty();
     }

@@ -28,7 +28,7 @@ public interface HttpRouter {
      *
      * @param client the client's address
      */
-    Destination of(String client, Request request) throws IOException;
+    Destination route(String client, Request request) throws IOException;
 
     /** Returns the certificate for a host. Without one, clients get an untrusted default certificate. */
     Optional<Credential> certificate(String host);

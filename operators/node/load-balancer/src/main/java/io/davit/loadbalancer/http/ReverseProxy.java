@@ -132,7 +132,7 @@ public final class ReverseProxy implements AutoCloseable {
         String client =
                 Objects.requireNonNull(request.remoteAddress()).getAddress().getHostAddress();
         Request ingressRequest = new Request(secure, host(request), path);
-        return Mono.fromCallable(() -> router.of(client, ingressRequest))
+        return Mono.fromCallable(() -> router.route(client, ingressRequest))
                 .subscribeOn(Schedulers.boundedElastic())
                 .flatMap(destination -> switch (destination) {
                     case HttpRouter.Rejection rejection -> reject(response, rejection.code(), rejection.reason());

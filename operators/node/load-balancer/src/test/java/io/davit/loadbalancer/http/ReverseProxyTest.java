@@ -60,7 +60,7 @@ class ReverseProxyTest {
     private static final class StubRouter implements HttpRouter {
 
         @Override
-        public Destination of(String client, Request request) {
+        public Destination route(String client, Request request) {
             if (request.path().equals("/chat")) {
                 return new Backend((InetSocketAddress) webSocketBackend.address(), "/");
             }

@@ -75,7 +75,7 @@ public final class ClusterDnsZone {
             case "dns-version" ->
                 labels.size() == 1
                         ? filterByType(List.of(new DnsRecord.Txt(name, SCHEMA_VERSION)), type)
-                        : DnsResponse.UNKNOWN;
+                        : DnsResponse.NXDOMAIN;
             case "dns" ->
                 labels.equals(List.of("dns", "ns"))
                         ? filterByType(
@@ -84,18 +84,18 @@ public final class ClusterDnsZone {
                                         .map(ips -> addressRecords(name, ips))
                                         .orElse(List.of()),
                                 type)
-                        : labels.size() == 1 ? DnsResponse.EMPTY : DnsResponse.UNKNOWN;
-            default -> DnsResponse.UNKNOWN;
+                        : labels.size() == 1 ? DnsResponse.EMPTY : DnsResponse.NXDOMAIN;
+            default -> DnsResponse.NXDOMAIN;
         };
     }
 
     private DnsResponse resolvePodName(String name, List<String> labels, RecordType type) {
         if (labels.size() < 3) {
-            return labels.size() == 1 || network.hasNamespace(labels.get(1)) ? DnsResponse.EMPTY : DnsResponse.UNKNOWN;
+            return labels.size() == 1 || network.hasNamespace(labels.get(1)) ? DnsResponse.EMPTY : DnsResponse.NXDOMAIN;
         }
         Ip ip = labels.size() == 3 && network.hasNamespace(labels.get(1)) ? parseDashedIp(labels.get(2)) : null;
         return ip == null
-                ? DnsResponse.UNKNOWN
+                ? DnsResponse.NXDOMAIN
                 : filterByType(List.of(new DnsRecord.Address(name, ip.toString())), type);
     }
 
@@ -106,20 +106,20 @@ public final class ClusterDnsZone {
 
     private DnsResponse resolveServiceName(String name, List<String> labels, RecordType type) {
         if (labels.size() < 3) {
-            return labels.size() == 1 || network.hasNamespace(labels.get(1)) ? DnsResponse.EMPTY : DnsResponse.UNKNOWN;
+            return labels.size() == 1 || network.hasNamespace(labels.get(1)) ? DnsResponse.EMPTY : DnsResponse.NXDOMAIN;
         }
         Service service = network.service(new Key(labels.get(1), labels.get(2))).orElse(null);
         if (service == null || labels.size() > 5) {
-            return DnsResponse.UNKNOWN;
+            return DnsResponse.NXDOMAIN;
         }
         boolean port = labels.size() == 5
                 && labels.get(3).startsWith("_")
                 && labels.get(4).startsWith("_");
         if (labels.size() == 5 && !port) {
-            return DnsResponse.UNKNOWN;
+            return DnsResponse.NXDOMAIN;
         }
         if (Frontend.isAlias(service)) {
-            return labels.size() == 3 ? resolveExternalName(name, service, type) : DnsResponse.UNKNOWN;
+            return labels.size() == 3 ? resolveExternalName(name, service, type) : DnsResponse.NXDOMAIN;
         }
         String host = labels.size() == 4 ? labels.get(3) : "";
         PortName desired =
@@ -127,7 +127,7 @@ public final class ClusterDnsZone {
         List<SrvTarget> targets = Frontend.isHeadless(service) || !host.isEmpty()
                 ? endpointTargets(service, host, desired)
                 : serviceTargets(service, desired);
-        return targets.isEmpty() ? DnsResponse.UNKNOWN : srvTargets(name, targets, type);
+        return targets.isEmpty() ? DnsResponse.NXDOMAIN : responseForTargets(name, targets, type);
     }
 
     private DnsResponse resolveExternalName(String name, Service service, RecordType type) {
@@ -215,7 +215,7 @@ public final class ClusterDnsZone {
                 : ip.replace('.', '-').replace(':', '-');
     }
 
-    private static DnsResponse srvTargets(String name, List<SrvTarget> targets, RecordType type) {
+    private static DnsResponse responseForTargets(String name, List<SrvTarget> targets, RecordType type) {
         if (type != RecordType.SRV) {
             Set<String> ips = new LinkedHashSet<>();
             targets.forEach(target -> ips.add(target.address()));
@@ -255,7 +255,7 @@ public final class ClusterDnsZone {
             }
         }
         return records.isEmpty()
-                ? DnsResponse.UNKNOWN
+                ? DnsResponse.NXDOMAIN
                 : filterByType(records.stream().distinct().toList(), type);
     }
 

@@ -5,9 +5,9 @@ import java.util.List;
 /**
  * A response of the cluster DNS.
  *
- * @param additional the records of the additional section
+ * @param additionalRecords the records of the additional section
  */
-public record DnsResponse(Outcome outcome, List<DnsRecord> records, List<DnsRecord> additional) {
+public record DnsResponse(Outcome outcome, List<DnsRecord> records, List<DnsRecord> additionalRecords) {
 
     /** Whether the name exists. */
     public enum Outcome {
@@ -19,7 +19,7 @@ public record DnsResponse(Outcome outcome, List<DnsRecord> records, List<DnsReco
         OUT_OF_ZONE
     }
 
-    static final DnsResponse UNKNOWN = new DnsResponse(Outcome.UNKNOWN, List.of(), List.of());
+    static final DnsResponse NXDOMAIN = new DnsResponse(Outcome.UNKNOWN, List.of(), List.of());
     static final DnsResponse OUT_OF_ZONE = new DnsResponse(Outcome.OUT_OF_ZONE, List.of(), List.of());
     static final DnsResponse EMPTY = new DnsResponse(Outcome.KNOWN, List.of(), List.of());
 }

@@ -58,7 +58,7 @@ public record PodResolver(boolean usesClusterDns, List<String> searches, int ndo
     }
 
     /** Returns the fully qualified names to try, in order. */
-    public List<String> candidates(String name) {
+    public List<String> candidateNames(String name) {
         if (name.endsWith(".")) {
             return List.of(name);
         }
@@ -79,7 +79,7 @@ public record PodResolver(boolean usesClusterDns, List<String> searches, int ndo
 
     /** Resolves a name. External names are only identified as external, not resolved. */
     public Resolution resolve(String name, ClusterDnsZone names) {
-        List<String> candidates = candidates(name);
+        List<String> candidates = candidateNames(name);
         int attempts = 0;
         String externalName = "";
         for (String candidate : candidates) {

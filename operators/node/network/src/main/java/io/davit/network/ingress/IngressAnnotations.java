@@ -20,7 +20,8 @@ public final class IngressAnnotations {
     private static final Pattern ACCESS_CONTROL = Pattern.compile(
             "auth|jwt|(allow|deny|white|black)-?list|inbound-cidrs|modsecurity|owasp|waf|snippet|middlewares|plugins|ssl-passthrough|tls\\.options");
 
-    private static final Pattern HOST_WIDE = Pattern.compile("auth-tls|server-snippet|ssl-passthrough|tls\\.options");
+    private static final Pattern HOST_WIDE_ANNOTATIONS =
+            Pattern.compile("auth-tls|server-snippet|ssl-passthrough|tls\\.options");
     private static final Set<String> DISABLED_VALUES = Set.of("", "false", "off", "none");
 
     private IngressAnnotations() {}
@@ -34,7 +35,7 @@ public final class IngressAnnotations {
     }
 
     /** Returns the annotations of ingress-nginx that have no effect. */
-    public static List<String> ignored(Ingress ingress) {
+    public static List<String> ignoredAnnotations(Ingress ingress) {
         return enabledAnnotations(ingress)
                 .filter(name -> name.startsWith(NGINX_PREFIX) && !PathRewrite.ANNOTATIONS.contains(name))
                 .toList();
@@ -42,7 +43,7 @@ public final class IngressAnnotations {
 
     /** Returns whether a restriction also applies to the paths that other Ingresses define for the same hosts. */
     static boolean restrictsWholeHost(Ingress ingress) {
-        return accessControls(ingress).stream().anyMatch(HOST_WIDE.asPredicate());
+        return accessControls(ingress).stream().anyMatch(HOST_WIDE_ANNOTATIONS.asPredicate());
     }
 
     private static Stream<String> enabledAnnotations(Ingress ingress) {

@@ -29,7 +29,7 @@ public record IngressCertificate(@Nullable Key secret, String problem) {
     private static final int DNS_NAME = 2;
 
     /** Returns the TLS Secrets that an Ingress lists for a host. */
-    public static List<Key> secrets(Ingress ingress, String host) {
+    public static List<Key> tlsSecretKeys(Ingress ingress, String host) {
         return ingress.getSpec().getTls().stream()
                 .filter(each ->
                         each.getHosts().isEmpty() || each.getHosts().stream().anyMatch(name -> covers(name, host)))
@@ -42,22 +42,22 @@ public record IngressCertificate(@Nullable Key secret, String problem) {
     /** Finds the certificate for a host among all Ingresses, because one may provide it for another's host. */
     public static IngressCertificate of(String host, NetworkState network, Function<Key, Optional<Secret>> secrets) {
         Optional<Key> secret = network.ingresses().stream()
-                .flatMap(each -> secrets(each, host).stream())
+                .flatMap(each -> tlsSecretKeys(each, host).stream())
                 .findFirst();
-        return secret.map(key -> new IngressCertificate(key, problem(key, secrets, host)))
+        return secret.map(key -> new IngressCertificate(key, findProblem(key, secrets, host)))
                 .orElseGet(() -> new IngressCertificate(null, "no Ingress specifies a TLS Secret for " + host));
     }
 
-    private static String problem(Key key, Function<Key, Optional<Secret>> secrets, String host) {
+    private static String findProblem(Key key, Function<Key, Optional<Secret>> secrets, String host) {
         try {
-            return problem(key, secrets.apply(key).orElse(null), host);
+            return findProblem(key, secrets.apply(key).orElse(null), host);
         } catch (RuntimeException e) {
             // Users who can read Ingresses often cannot read Secrets.
             return "the Secret " + key + " cannot be read: " + e.getMessage();
         }
     }
 
-    private static String problem(Key key, @Nullable Secret secret, String host) {
+    private static String findProblem(Key key, @Nullable Secret secret, String host) {
         if (secret == null) {
             return "there is no Secret " + key;
         }

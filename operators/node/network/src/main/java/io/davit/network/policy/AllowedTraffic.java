@@ -47,7 +47,7 @@ public record AllowedTraffic(Set<String> peers, Set<String> except, String proto
                 Supplier<List<Pod>> selected = () -> pods.stream()
                         .filter(other -> rule.allows(new Peer.PodPeer(other), namespace, network))
                         .toList();
-                List<AllowedTraffic> peers = peers(rule, selected);
+                List<AllowedTraffic> peers = forPeers(rule, selected);
                 if (rule.ports().isEmpty()) {
                     all.addAll(peers);
                 }
@@ -58,8 +58,8 @@ public record AllowedTraffic(Set<String> peers, Set<String> except, String proto
                         peers.forEach(each -> all.addAll(each.withNamedPort(port, pod)));
                     } else {
                         selected.get()
-                                .forEach(other -> all.addAll(
-                                        anyPort(IpAddresses.of(other), Set.of()).withNamedPort(port, other)));
+                                .forEach(other -> all.addAll(anyPort(IpAddresses.ipsOf(other), Set.of())
+                                        .withNamedPort(port, other)));
                     }
                 }
             }
@@ -67,7 +67,7 @@ public record AllowedTraffic(Set<String> peers, Set<String> except, String proto
         return isolating.isEmpty() ? Optional.empty() : Optional.of(all);
     }
 
-    private static List<AllowedTraffic> peers(NetworkPolicyRule rule, Supplier<List<Pod>> selected) {
+    private static List<AllowedTraffic> forPeers(NetworkPolicyRule rule, Supplier<List<Pod>> selected) {
         if (rule.peers().isEmpty()) {
             return List.of(anyPort(Set.of("0.0.0.0/0", "::/0"), Set.of()));
         }
@@ -78,7 +78,7 @@ public record AllowedTraffic(Set<String> peers, Set<String> except, String proto
                 .forEach(block ->
                         all.add(anyPort(normalizeCidrs(List.of(block.getCidr())), normalizeCidrs(block.getExcept()))));
         Set<String> addresses = new TreeSet<>();
-        selected.get().forEach(pod -> addresses.addAll(IpAddresses.of(pod)));
+        selected.get().forEach(pod -> addresses.addAll(IpAddresses.ipsOf(pod)));
         all.add(anyPort(addresses, Set.of()));
         return all;
     }

@@ -18,7 +18,7 @@ public sealed interface Peer {
 
         @Override
         public Set<String> addresses() {
-            return IpAddresses.of(pod);
+            return IpAddresses.ipsOf(pod);
         }
 
         @Override
@@ -79,7 +79,7 @@ public sealed interface Peer {
 
     static Peer of(Node node) {
         String name = node.getMetadata().getName();
-        return new NodePeer(name, IpAddresses.of(node), "node " + name);
+        return new NodePeer(name, IpAddresses.ipsOf(node), "node " + name);
     }
 
     /** Returns the peer for a pod. A {@code hostNetwork} pod is indistinguishable from its node. */

@@ -48,7 +48,7 @@ final class IptablesRenderer {
 
     private void renderClusterIps() {
         boolean local = frontend.isInternalPolicyLocal();
-        List<ServiceEndpoint> inside = local ? usableEndpoints.local() : usableEndpoints.cluster();
+        List<ServiceEndpoint> inside = local ? usableEndpoints.localEndpoints() : usableEndpoints.clusterEndpoints();
         for (String ip : frontend.clusterIps()) {
             if (inside.isEmpty()) {
                 addRejectRule("KUBE-SERVICES", "-d " + ip + hostPrefixLength());
@@ -61,8 +61,8 @@ final class IptablesRenderer {
 
     private void renderExternal() {
         boolean local = frontend.isExternalPolicyLocal();
-        boolean open = !(local ? usableEndpoints.local() : usableEndpoints.cluster()).isEmpty();
-        boolean used = open || !usableEndpoints.cluster().isEmpty();
+        boolean open = !(local ? usableEndpoints.localEndpoints() : usableEndpoints.clusterEndpoints()).isEmpty();
+        boolean used = open || !usableEndpoints.clusterEndpoints().isEmpty();
         String balancer = frontend.sourceRanges().isEmpty() ? "KUBE-EXT-" : "KUBE-FW-";
         for (String ip : frontend.externalIps()) {
             renderExternalIp(ip, "external IP", "KUBE-EXT-", open, used);
@@ -119,7 +119,7 @@ final class IptablesRenderer {
                 + " -m addrtype --src-type LOCAL -j " + MARK_MASQ_CHAIN);
         natRules.add(chain + " " + quote("route LOCAL traffic for" + description) + " -m addrtype --src-type LOCAL"
                 + service);
-        if (!usableEndpoints.local().isEmpty()) {
+        if (!usableEndpoints.localEndpoints().isEmpty()) {
             natRules.add(chain + " -j KUBE-SVL-" + chainHash);
         }
     }
@@ -148,12 +148,12 @@ final class IptablesRenderer {
         boolean local = frontend.isInternalPolicyLocal() || (outside && frontend.isExternalPolicyLocal());
         Set<ServiceEndpoint> used = new LinkedHashSet<>();
         if (cluster) {
-            renderLoadBalancing("KUBE-SVC-" + chainHash, usableEndpoints.cluster());
-            used.addAll(usableEndpoints.cluster());
+            renderLoadBalancing("KUBE-SVC-" + chainHash, usableEndpoints.clusterEndpoints());
+            used.addAll(usableEndpoints.clusterEndpoints());
         }
         if (local) {
-            renderLoadBalancing("KUBE-SVL-" + chainHash, usableEndpoints.local());
-            used.addAll(usableEndpoints.local());
+            renderLoadBalancing("KUBE-SVL-" + chainHash, usableEndpoints.localEndpoints());
+            used.addAll(usableEndpoints.localEndpoints());
         }
         used.forEach(this::renderEndpoint);
     }
@@ -188,7 +188,7 @@ final class IptablesRenderer {
         }
         int left = endpoints.size();
         for (ServiceEndpoint each : endpoints) {
-            String chance = left == 1 ? "" : " -m statistic --mode random --probability " + probability(left);
+            String chance = left == 1 ? "" : " -m statistic --mode random --probability " + formatProbability(left);
             natRules.add("-A " + chain + " " + comment(" -> " + each) + chance + " -j " + endpointChain(each));
             left--;
         }
@@ -210,7 +210,7 @@ final class IptablesRenderer {
     }
 
     /** Formats 1/n as the kernel stores it, in units of 2⁻³¹. */
-    private static String probability(int n) {
+    private static String formatProbability(int n) {
         double unit = 1L << 31;
         return String.format(Locale.ROOT, "%.11f", Math.round(unit / n) / unit);
     }

@@ -48,18 +48,18 @@ final class IpvsRenderer {
             if (!frontend.sourceRanges().isEmpty()) {
                 addToIpset("KUBE-LOAD-BALANCER-FW", ip, port);
                 frontend.sourceRanges()
-                        .forEach(range ->
-                                ipsetEntries.add("KUBE-LOAD-BALANCER-SOURCE-CIDR " + entry(ip, port) + "," + range));
+                        .forEach(range -> ipsetEntries.add(
+                                "KUBE-LOAD-BALANCER-SOURCE-CIDR " + ipsetEntry(ip, port) + "," + range));
             }
         }
         if (frontend.nodePort() > 0) {
             addVirtualServer("NODE-IP", frontend.nodePort(), outside);
             ipsetEntries.add("KUBE-NODE-PORT-" + (outside ? "LOCAL-" : "") + protocol + " " + frontend.nodePort());
         }
-        usableEndpoints.cluster().stream()
-                .filter(usableEndpoints.local()::contains)
+        usableEndpoints.clusterEndpoints().stream()
+                .filter(usableEndpoints.localEndpoints()::contains)
                 .forEach(each -> ipsetEntries.add(
-                        "KUBE-LOOP-BACK " + entry(each.address(), each.port()) + "," + each.address()));
+                        "KUBE-LOOP-BACK " + ipsetEntry(each.address(), each.port()) + "," + each.address()));
     }
 
     private void addVirtualServer(String ip, int port, boolean local) {
@@ -69,16 +69,16 @@ final class IpvsRenderer {
                         frontend.six() ? "[" + ip + "]" : ip,
                         port,
                         frontend.affinity() > 0 ? " persistent " + frontend.affinity() : ""));
-        for (ServiceEndpoint each : local ? usableEndpoints.local() : usableEndpoints.cluster()) {
+        for (ServiceEndpoint each : local ? usableEndpoints.localEndpoints() : usableEndpoints.clusterEndpoints()) {
             virtualServers.add("  -> %-28s Masq    1      0          0".formatted(each));
         }
     }
 
     private void addToIpset(String name, String ip, int port) {
-        ipsetEntries.add(name + " " + entry(ip, port));
+        ipsetEntries.add(name + " " + ipsetEntry(ip, port));
     }
 
-    private String entry(String ip, int port) {
+    private String ipsetEntry(String ip, int port) {
         return ip + "," + protocol.toLowerCase(Locale.ROOT) + ":" + port;
     }
 }

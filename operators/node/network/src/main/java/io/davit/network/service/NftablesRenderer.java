@@ -73,7 +73,7 @@ final class NftablesRenderer {
 
     private void renderClusterIps() {
         boolean local = frontend.isInternalPolicyLocal();
-        boolean none = (local ? usableEndpoints.local() : usableEndpoints.cluster()).isEmpty();
+        boolean none = (local ? usableEndpoints.localEndpoints() : usableEndpoints.clusterEndpoints()).isEmpty();
         for (String ip : frontend.clusterIps()) {
             if (none) {
                 addRejectElement(ip);
@@ -85,8 +85,8 @@ final class NftablesRenderer {
 
     private void renderExternal() {
         boolean local = frontend.isExternalPolicyLocal();
-        boolean open = !(local ? usableEndpoints.local() : usableEndpoints.cluster()).isEmpty();
-        boolean used = !usableEndpoints.cluster().isEmpty() || open;
+        boolean open = !(local ? usableEndpoints.localEndpoints() : usableEndpoints.clusterEndpoints()).isEmpty();
+        boolean used = !usableEndpoints.clusterEndpoints().isEmpty() || open;
         List<String> ips = new ArrayList<>(frontend.externalIps());
         ips.addAll(frontend.loadBalancerIps());
         for (String ip : ips) {
@@ -129,7 +129,7 @@ final class NftablesRenderer {
                 "%s saddr %s %s comment \"short-circuit pod traffic\"".formatted(family, RuleFormat.PODS, service));
         addRule(chain, "fib saddr type local jump mark-for-masquerade comment \"masquerade local traffic\"");
         addRule(chain, "fib saddr type local " + service + " comment \"short-circuit local traffic\"");
-        if (!usableEndpoints.local().isEmpty()) {
+        if (!usableEndpoints.localEndpoints().isEmpty()) {
             addRule(chain, "goto local-" + id);
         }
     }
@@ -138,19 +138,19 @@ final class NftablesRenderer {
         boolean outside = frontend.isExternallyAccessible();
         Set<ServiceEndpoint> used = new LinkedHashSet<>();
         if (!frontend.isInternalPolicyLocal() || outside) {
-            renderLoadBalancing("service-" + id, usableEndpoints.cluster());
-            used.addAll(usableEndpoints.cluster());
+            renderLoadBalancing("service-" + id, usableEndpoints.clusterEndpoints());
+            used.addAll(usableEndpoints.clusterEndpoints());
         }
         if (frontend.isInternalPolicyLocal() || (outside && frontend.isExternalPolicyLocal())) {
-            renderLoadBalancing("local-" + id, usableEndpoints.local());
-            used.addAll(usableEndpoints.local());
+            renderLoadBalancing("local-" + id, usableEndpoints.localEndpoints());
+            used.addAll(usableEndpoints.localEndpoints());
         }
         for (ServiceEndpoint each : used) {
-            String chain = "endpoint-" + endpoint(each);
+            String chain = "endpoint-" + endpointChainSuffix(each);
             addRule(chain, "%s saddr %s jump mark-for-masquerade".formatted(family, each.address()));
             if (frontend.affinity() > 0) {
-                affinitySets.add("affinity-" + endpoint(each));
-                addRule(chain, "update @affinity-%s { %s saddr }".formatted(endpoint(each), family));
+                affinitySets.add("affinity-" + endpointChainSuffix(each));
+                addRule(chain, "update @affinity-%s { %s saddr }".formatted(endpointChainSuffix(each), family));
             }
             addRule(chain, "meta l4proto %s dnat to %s".formatted(protocol, each));
         }
@@ -168,7 +168,9 @@ final class NftablesRenderer {
         }
         if (frontend.affinity() > 0) {
             endpoints.forEach(each -> addRule(
-                    chain, "%s saddr @affinity-%s goto endpoint-%s".formatted(family, endpoint(each), endpoint(each))));
+                    chain,
+                    "%s saddr @affinity-%s goto endpoint-%s"
+                            .formatted(family, endpointChainSuffix(each), endpointChainSuffix(each))));
         }
         addRule(
                 chain,
@@ -176,7 +178,7 @@ final class NftablesRenderer {
                         .formatted(
                                 endpoints.size(),
                                 IntStream.range(0, endpoints.size())
-                                        .mapToObj(i -> i + " : goto endpoint-" + endpoint(endpoints.get(i)))
+                                        .mapToObj(i -> i + " : goto endpoint-" + endpointChainSuffix(endpoints.get(i)))
                                         .collect(joining(", "))));
     }
 
@@ -193,7 +195,7 @@ final class NftablesRenderer {
         return ip + " . " + protocol + " . " + frontend.port().getPort();
     }
 
-    private String endpoint(ServiceEndpoint endpoint) {
+    private String endpointChainSuffix(ServiceEndpoint endpoint) {
         return chainSuffix("__" + endpoint.address().replace(':', '.') + "/" + endpoint.port());
     }
 

@@ -42,7 +42,7 @@ public final class NodeRules {
     }
 
     /** Returns the rules for each port and IP family; empty if the Service does not exist. */
-    public List<PortRules> of(Key service) {
+    public List<PortRules> forService(Key service) {
         Service existing = network.service(service).orElse(null);
         if (existing == null) {
             cache.remove(service);
@@ -50,12 +50,13 @@ public final class NodeRules {
         }
         List<EndpointSlice> slices = network.slicesOf(service);
         CachedRules before = cache.get(service);
-        CachedRules now = before != null && before.hasSameInputs(existing, slices) ? before : compute(existing, slices);
+        CachedRules now =
+                before != null && before.hasSameInputs(existing, slices) ? before : computeRules(existing, slices);
         cache.put(service, now);
         return now.rules();
     }
 
-    private CachedRules compute(Service service, List<EndpointSlice> slices) {
+    private CachedRules computeRules(Service service, List<EndpointSlice> slices) {
         List<PortRules> rules = new ArrayList<>();
         for (Frontend frontend : Frontend.of(service)) {
             rules.add(new PortRules(frontend, UsableEndpoints.of(ServiceEndpoint.of(frontend, slices), node)));
@@ -66,7 +67,7 @@ public final class NodeRules {
     /** Renders the rules, for comparison with those of a real node. */
     public String render(Key service, RuleFormat format) {
         List<String> lines = new ArrayList<>();
-        of(service).forEach(port -> lines.addAll(format.lines(port)));
+        forService(service).forEach(port -> lines.addAll(format.lines(port)));
         return lines.isEmpty() ? "" : String.join("\n", lines) + "\n";
     }
 }

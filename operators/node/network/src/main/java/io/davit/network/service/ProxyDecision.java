@@ -74,14 +74,14 @@ public sealed interface ProxyDecision {
         if (entryPoint == EntryPoint.CLUSTER_IP) {
             return frontend.isInternalPolicyLocal()
                     ? forLocalPolicy(usable, "internalTrafficPolicy: Local", at)
-                    : new Forwarded(usable.cluster(), false, describeHints(usable));
+                    : new Forwarded(usable.clusterEndpoints(), false, describeHints(usable));
         }
         if (!frontend.isExternalPolicyLocal()) {
-            return new Forwarded(usable.cluster(), true, describeHints(usable));
+            return new Forwarded(usable.clusterEndpoints(), true, describeHints(usable));
         }
         if (origin != Origin.OUTSIDE) {
             return new Forwarded(
-                    usable.cluster(),
+                    usable.clusterEndpoints(),
                     origin == Origin.NODE,
                     "externalTrafficPolicy: Local applies only to external clients");
         }
@@ -104,16 +104,16 @@ public sealed interface ProxyDecision {
 
     private static ProxyDecision forLocalPolicy(UsableEndpoints usable, String policy, Viewpoint at) {
         String node = at.node().isEmpty() ? "that node" : at.node();
-        return usable.local().isEmpty()
+        return usable.localEndpoints().isEmpty()
                 ? new Dropped(policy + ": there is no endpoint on " + node)
-                : new Forwarded(usable.local(), false, policy + ": only endpoints on " + node);
+                : new Forwarded(usable.localEndpoints(), false, policy + ": only endpoints on " + node);
     }
 
     private static List<ServiceEndpoint> localEndpointsOfAllNodes(List<ServiceEndpoint> all) {
         return all.stream()
                 .map(ServiceEndpoint::node)
                 .distinct()
-                .flatMap(node -> UsableEndpoints.of(all, new Viewpoint(node, "")).local().stream())
+                .flatMap(node -> UsableEndpoints.of(all, new Viewpoint(node, "")).localEndpoints().stream())
                 .toList();
     }
 

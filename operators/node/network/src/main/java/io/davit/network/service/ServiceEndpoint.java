@@ -41,7 +41,8 @@ public record ServiceEndpoint(
         String family = frontend.six() ? "IPv6" : "IPv4";
         Map<String, ServiceEndpoint> found = new LinkedHashMap<>();
         for (EndpointSlice slice : slices) {
-            Optional<Integer> port = family.equals(slice.getAddressType()) ? port(frontend, slice) : Optional.empty();
+            Optional<Integer> port =
+                    family.equals(slice.getAddressType()) ? findPort(frontend, slice) : Optional.empty();
             port.ifPresent(number -> slice.getEndpoints().stream()
                     .filter(each -> !each.getAddresses().isEmpty())
                     .map(each -> of(each, number))
@@ -50,7 +51,7 @@ public record ServiceEndpoint(
         return List.copyOf(found.values());
     }
 
-    private static Optional<Integer> port(Frontend frontend, EndpointSlice slice) {
+    private static Optional<Integer> findPort(Frontend frontend, EndpointSlice slice) {
         return slice.getPorts().stream()
                 .filter(each -> Objects.requireNonNullElse(each.getName(), "").equals(frontend.portName())
                         && Frontend.protocol(each.getProtocol()).equals(frontend.protocol()))
@@ -81,10 +82,10 @@ public record ServiceEndpoint(
                         : hints.getForNodes().stream()
                                 .map(each -> each.getName())
                                 .collect(Collectors.toSet()),
-                pod(endpoint.getTargetRef()));
+                podKey(endpoint.getTargetRef()));
     }
 
-    private static @Nullable Key pod(@Nullable ObjectReference reference) {
+    private static @Nullable Key podKey(@Nullable ObjectReference reference) {
         return reference != null && "Pod".equals(reference.getKind())
                 ? new Key(reference.getNamespace(), reference.getName())
                 : null;

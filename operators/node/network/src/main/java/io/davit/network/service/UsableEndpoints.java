@@ -8,14 +8,17 @@ import java.util.function.Predicate;
 /**
  * The endpoints to which a node routes connections.
  *
- * @param cluster the endpoints for the Cluster traffic policy
- * @param local the endpoints for the Local traffic policy
+ * @param clusterEndpoints the endpoints for the Cluster traffic policy
+ * @param localEndpoints the endpoints for the Local traffic policy
  * @param hasAnyEndpoints whether any node has an endpoint
  * @param hintedTopology the node or zone to which topology hints restrict the endpoints; empty if hints do not apply
  * @see <a href="https://kubernetes.io/docs/reference/networking/virtual-ips/">Virtual IPs and service proxies</a>
  */
 public record UsableEndpoints(
-        List<ServiceEndpoint> cluster, List<ServiceEndpoint> local, boolean hasAnyEndpoints, String hintedTopology) {
+        List<ServiceEndpoint> clusterEndpoints,
+        List<ServiceEndpoint> localEndpoints,
+        boolean hasAnyEndpoints,
+        String hintedTopology) {
 
     static UsableEndpoints of(List<ServiceEndpoint> all, Viewpoint from) {
         List<ServiceEndpoint> ready =

@@ -61,7 +61,7 @@ final class IndexedStore<T extends HasMetadata> {
     }
 
     /** Returns the objects with an index term, sorted by namespace and name. */
-    List<T> find(String term) {
+    List<T> byIndex(String term) {
         return sorted(index.getOrDefault(term, Map.of()).values());
     }
 

@@ -23,7 +23,7 @@ public final class IpAddresses {
     private IpAddresses() {}
 
     /** Returns the distinct valid addresses, in canonical form. */
-    private static Set<String> canonical(Stream<@Nullable String> texts) {
+    private static Set<String> canonicalize(Stream<@Nullable String> texts) {
         Set<String> addresses = new LinkedHashSet<>();
         texts.forEach(text -> {
             Ip ip = text == null ? null : Ip.lenient(text);
@@ -34,19 +34,19 @@ public final class IpAddresses {
         return addresses;
     }
 
-    public static Set<String> of(Node node) {
+    public static Set<String> ipsOf(Node node) {
         return node.getStatus() == null
                 ? Set.of()
-                : canonical(node.getStatus().getAddresses().stream()
+                : canonicalize(node.getStatus().getAddresses().stream()
                         .filter(each -> NODE_ADDRESS_TYPES.contains(each.getType()))
                         .map(each -> each.getAddress()));
     }
 
     /** Returns the pod's IPs, including its node's for a {@code hostNetwork} pod. */
-    public static Set<String> of(Pod pod) {
+    public static Set<String> ipsOf(Pod pod) {
         return pod.getStatus() == null
                 ? Set.of()
-                : canonical(Stream.concat(
+                : canonicalize(Stream.concat(
                         Stream.of(pod.getStatus().getPodIP()),
                         pod.getStatus().getPodIPs().stream().map(PodIP::getIp)));
     }
@@ -65,23 +65,23 @@ public final class IpAddresses {
     /** Returns the cluster IPs; none for a headless Service. */
     public static Set<String> clusterIps(Service service) {
         List<String> all = service.getSpec().getClusterIPs();
-        return canonical(
+        return canonicalize(
                 all == null || all.isEmpty() ? Stream.of(service.getSpec().getClusterIP()) : all.stream());
     }
 
     public static Set<String> externalIps(Service service) {
         List<String> all = service.getSpec().getExternalIPs();
-        return all == null ? Set.of() : canonical(all.stream());
+        return all == null ? Set.of() : canonicalize(all.stream());
     }
 
     /** Returns the Service's load balancer IPs. */
     public static Set<String> loadBalancerIps(Service service) {
-        return canonical(loadBalancerIngresses(service).map(LoadBalancerIngress::getIp));
+        return canonicalize(loadBalancerIngresses(service).map(LoadBalancerIngress::getIp));
     }
 
     /** Returns the load balancer IPs that nodes route directly, bypassing the load balancer. */
     public static Set<String> loadBalancerVips(Service service) {
-        return canonical(loadBalancerIngresses(service)
+        return canonicalize(loadBalancerIngresses(service)
                 .filter(each -> !"Proxy".equals(each.getIpMode()))
                 .map(LoadBalancerIngress::getIp));
     }
@@ -120,14 +120,14 @@ public final class IpAddresses {
         Set<String> terms = new LinkedHashSet<>();
         if (!isFinished(pod)) {
             terms.addAll(
-                    isHostNetwork(pod) ? Set.of(hostNetworkKey(pod.getSpec().getNodeName())) : of(pod));
+                    isHostNetwork(pod) ? Set.of(hostNetworkKey(pod.getSpec().getNodeName())) : ipsOf(pod));
         }
         terms.add(pod.getMetadata().getNamespace());
         return terms;
     }
 
     static Set<String> sliceIndexKeys(EndpointSlice slice) {
-        Set<String> terms = canonical(
+        Set<String> terms = canonicalize(
                 slice.getEndpoints().stream().map(each -> each.getAddresses()).flatMap(Collection::stream));
         NetworkState.serviceKey(slice).ifPresent(service -> terms.add(service.toString()));
         return terms;

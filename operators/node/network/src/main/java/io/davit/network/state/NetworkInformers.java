@@ -42,10 +42,10 @@ public final class NetworkInformers {
     private <T extends HasMetadata> void watch(Cluster cluster, Class<T> kind) {
         Cache<T> objects = cluster.cache(kind);
         kinds.add(new WatchedKind<>(kind, objects));
-        objects.onChange(change -> apply(kind, change));
+        objects.onChange(change -> applyChange(kind, change));
     }
 
-    private synchronized <T extends HasMetadata> void apply(Class<T> kind, ObjectChange<T> change) {
+    private synchronized <T extends HasMetadata> void applyChange(Class<T> kind, ObjectChange<T> change) {
         if (initialized) {
             if (change.after() == null) {
                 state.remove(kind, Key.of(change.object()));

@@ -37,7 +37,7 @@ public final class NetworkState {
     private static final String SERVICE_NAME_LABEL = "kubernetes.io/service-name";
 
     private final IndexedStore<Namespace> namespaces = new IndexedStore<>(Namespace.class, any -> Set.of());
-    private final IndexedStore<Node> nodes = new IndexedStore<>(Node.class, IpAddresses::of);
+    private final IndexedStore<Node> nodes = new IndexedStore<>(Node.class, IpAddresses::ipsOf);
     private final IndexedStore<Pod> pods = new IndexedStore<>(Pod.class, IpAddresses::podIndexKeys);
     private final IndexedStore<Service> services = new IndexedStore<>(Service.class, IpAddresses::serviceIndexKeys);
     private final IndexedStore<EndpointSlice> slices =
@@ -61,14 +61,14 @@ public final class NetworkState {
 
     /** Adds or replaces an object. */
     public void put(HasMetadata object) {
-        of(object.getClass()).put(object);
+        storeFor(object.getClass()).put(object);
     }
 
     public void remove(Class<? extends HasMetadata> kind, Key key) {
-        of(kind).remove(key);
+        storeFor(kind).remove(key);
     }
 
-    private IndexedStore<?> of(Class<?> kind) {
+    private IndexedStore<?> storeFor(Class<?> kind) {
         IndexedStore<?> found = storesByKind.get(kind);
         if (found == null) {
             throw new IllegalArgumentException(kind.getSimpleName() + " is not a kind that affects connectivity");
@@ -96,7 +96,7 @@ public final class NetworkState {
     }
 
     public Optional<Node> nodeAt(String address) {
-        return nodes.find(address).stream().findFirst();
+        return nodes.byIndex(address).stream().findFirst();
     }
 
     public List<Pod> pods() {
@@ -109,16 +109,16 @@ public final class NetworkState {
 
     /** Finds the pod with this IP, excluding {@code hostNetwork} pods. */
     public Optional<Pod> podAt(String address) {
-        return pods.find(address).stream().findFirst();
+        return pods.byIndex(address).stream().findFirst();
     }
 
     public List<Pod> podsIn(String namespace) {
-        return pods.find(namespace);
+        return pods.byIndex(namespace);
     }
 
     /** Returns a node's {@code hostNetwork} pods. */
     public List<Pod> podsOnNetworkOf(String node) {
-        return pods.find(IpAddresses.hostNetworkKey(node));
+        return pods.byIndex(IpAddresses.hostNetworkKey(node));
     }
 
     public List<Service> services() {
@@ -131,26 +131,26 @@ public final class NetworkState {
 
     /** Returns the namespaces that have a Service with this name. */
     public List<String> namespacesWithService(String name) {
-        return services.find(IpAddresses.nameKey(name)).stream()
+        return services.byIndex(IpAddresses.nameKey(name)).stream()
                 .map(service -> service.getMetadata().getNamespace())
                 .toList();
     }
 
     /** Returns the Services with this cluster IP, external IP or load balancer IP. */
     public List<Service> servicesAt(String address) {
-        return services.find(address);
+        return services.byIndex(address);
     }
 
     public List<Service> servicesOnNodePort(int port) {
-        return services.find(IpAddresses.nodePortKey(port));
+        return services.byIndex(IpAddresses.nodePortKey(port));
     }
 
     public List<EndpointSlice> slicesOf(Key service) {
-        return slices.find(service.toString());
+        return slices.byIndex(service.toString());
     }
 
     public List<EndpointSlice> slicesWith(String address) {
-        return slices.find(address);
+        return slices.byIndex(address);
     }
 
     /** Returns the Service that an EndpointSlice belongs to. */
@@ -162,7 +162,7 @@ public final class NetworkState {
     }
 
     public List<NetworkPolicy> policiesIn(String namespace) {
-        return policies.find(namespace);
+        return policies.byIndex(namespace);
     }
 
     public List<Ingress> ingresses() {

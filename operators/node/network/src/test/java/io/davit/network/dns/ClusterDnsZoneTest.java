@@ -74,7 +74,8 @@ class ClusterDnsZoneTest {
         DnsResponse response = dnsZone.resolve("_http._tcp.web." + SHOP_DOMAIN, RecordType.SRV);
         assertThat(response.records())
                 .containsExactly(new DnsRecord.Srv("_http._tcp.web." + SHOP_DOMAIN, 100, 80, "web." + SHOP_DOMAIN));
-        assertThat(response.additional()).containsExactly(new DnsRecord.Address("web." + SHOP_DOMAIN, "10.0.1.1"));
+        assertThat(response.additionalRecords())
+                .containsExactly(new DnsRecord.Address("web." + SHOP_DOMAIN, "10.0.1.1"));
 
         assertThat(dnsZone.resolve("_http._tcp.peers." + SHOP_DOMAIN, RecordType.SRV)
                         .records())
@@ -129,10 +130,10 @@ class ClusterDnsZoneTest {
                 .withNewSpec()
                 .endSpec();
 
-        assertThat(PodResolver.of(pod.build()).candidates("web"))
+        assertThat(PodResolver.of(pod.build()).candidateNames("web"))
                 .containsExactly("web.shop.svc.cluster.local.", "web.svc.cluster.local.", "web.cluster.local.", "web.");
-        assertThat(PodResolver.of(pod.build()).candidates("a.b.c.d.e.f")).startsWith("a.b.c.d.e.f.");
-        assertThat(PodResolver.of(pod.build()).candidates("web.")).containsExactly("web.");
+        assertThat(PodResolver.of(pod.build()).candidateNames("a.b.c.d.e.f")).startsWith("a.b.c.d.e.f.");
+        assertThat(PodResolver.of(pod.build()).candidateNames("web.")).containsExactly("web.");
         assertThat(PodResolver.of(pod.editSpec()
                                 .withNewDnsConfig()
                                 .withSearches("example.com")
@@ -140,7 +141,7 @@ class ClusterDnsZoneTest {
                                 .endDnsConfig()
                                 .endSpec()
                                 .build())
-                        .candidates("db.pay"))
+                        .candidateNames("db.pay"))
                 .startsWith("db.pay.")
                 .endsWith("db.pay.example.com.");
     }

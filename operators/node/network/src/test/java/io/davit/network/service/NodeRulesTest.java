@@ -165,14 +165,14 @@ class NodeRulesTest {
             network.put(slice(key, 5));
         }
         NodeRules rules = new NodeRules(network, NODE);
-        List<List<PortRules>> before = services.stream().map(rules::of).toList();
+        List<List<PortRules>> before = services.stream().map(rules::forService).toList();
 
         network.put(slice(services.get(7), 4));
 
         for (int i = 0; i < services.size(); i++) {
-            List<PortRules> now = rules.of(services.get(i));
+            List<PortRules> now = rules.forService(services.get(i));
             if (i == 7) {
-                assertThat(now.getFirst().usableEndpoints().cluster()).hasSize(4);
+                assertThat(now.getFirst().usableEndpoints().clusterEndpoints()).hasSize(4);
             } else {
                 assertThat(now).isSameAs(before.get(i));
             }

@@ -27,7 +27,7 @@ public final class CronJobController implements Controller {
     @Override
     public Reconciler start(Cluster cluster) {
         Cache<CronJob> crons = cluster.watch(CronJob.class);
-        Cache<Job> jobs = ControlledObjects.byController(cluster, Job.class);
+        Cache<Job> jobs = ControlledObjects.cacheByController(cluster, Job.class);
         cluster.watch(
                 Job.class,
                 job -> ControllerRefs.controllerOf(job)

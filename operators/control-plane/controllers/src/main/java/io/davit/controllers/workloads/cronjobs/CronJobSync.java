@@ -45,7 +45,7 @@ final class CronJobSync {
     private final List<Job> jobs;
     private final Instant now;
     private final Instant scheduleChangedAt;
-    private final List<ObjectReference> active;
+    private final List<ObjectReference> activeJobs;
     private @Nullable String lastScheduleTime;
     private @Nullable String lastSuccessfulTime;
 
@@ -59,7 +59,7 @@ final class CronJobSync {
         this.jobs = jobs;
         this.now = cluster.now();
         CronJobStatus status = status();
-        this.active = new ArrayList<>(status.getActive());
+        this.activeJobs = new ArrayList<>(status.getActive());
         this.lastScheduleTime = status.getLastScheduleTime();
         this.lastSuccessfulTime = status.getLastSuccessfulTime();
     }
@@ -73,9 +73,9 @@ final class CronJobSync {
         Result next = cronJob.getMetadata().getDeletionTimestamp() != null || Boolean.TRUE.equals(spec.getSuspend())
                 ? Result.done()
                 : start();
-        cleanUp();
+        cleanUpFinishedJobs();
         CronJobStatus status = new CronJobStatusBuilder()
-                .withActive(active)
+                .withActive(activeJobs)
                 .withLastScheduleTime(lastScheduleTime)
                 .withLastSuccessfulTime(lastSuccessfulTime)
                 .build();
@@ -90,14 +90,14 @@ final class CronJobSync {
         for (Job job : jobs) {
             Optional<String> end = finishedCondition(job);
             String name = job.getMetadata().getName();
-            boolean isActive = active.stream().anyMatch(each -> refersTo(each, job));
+            boolean isActive = activeJobs.stream().anyMatch(each -> refersTo(each, job));
             if (end.isEmpty() && !isActive) {
                 recordEvent(
                         Events.Type.WARNING,
                         "UnexpectedJob",
                         "Saw a job that the controller did not create or forgot: " + name);
             } else if (end.isPresent() && isActive) {
-                active.removeIf(each -> refersTo(each, job));
+                activeJobs.removeIf(each -> refersTo(each, job));
                 recordEvent("SawCompletedJob", "Saw completed job: %s, condition: %s".formatted(name, end.get()));
             }
             String completed = job.getStatus() == null ? null : job.getStatus().getCompletionTime();
@@ -105,7 +105,7 @@ final class CronJobSync {
                 lastSuccessfulTime = completed;
             }
         }
-        active.removeIf(each -> {
+        activeJobs.removeIf(each -> {
             boolean missing = jobs.stream().noneMatch(job -> refersTo(each, job))
                     && cluster.api()
                             .get(Job.class, each.getNamespace(), each.getName())
@@ -172,10 +172,10 @@ final class CronJobSync {
             recordEvent(Events.Type.WARNING, "MissSchedule", "Missed scheduled time to start a job: " + missed);
             return;
         }
-        if (active.stream().anyMatch(each -> jobName(time).equals(each.getName()))) {
+        if (activeJobs.stream().anyMatch(each -> jobName(time).equals(each.getName()))) {
             return; // names have a resolution of one minute, and @every can be shorter
         }
-        if ("Forbid".equals(spec.getConcurrencyPolicy()) && !active.isEmpty()) {
+        if ("Forbid".equals(spec.getConcurrencyPolicy()) && !activeJobs.isEmpty()) {
             recordEvent(
                     "JobAlreadyActive",
                     "Not starting job because prior execution is running and concurrency policy is Forbid");
@@ -183,7 +183,7 @@ final class CronJobSync {
         }
         if ("Replace".equals(spec.getConcurrencyPolicy())) {
             jobs.stream()
-                    .filter(job -> active.stream().anyMatch(each -> refersTo(each, job)))
+                    .filter(job -> activeJobs.stream().anyMatch(each -> refersTo(each, job)))
                     .forEach(this::delete);
         }
         createJob(time, zone);
@@ -217,7 +217,7 @@ final class CronJobSync {
             job = existing.get();
         }
         ObjectMeta meta = job.getMetadata();
-        active.add(new ObjectReferenceBuilder()
+        activeJobs.add(new ObjectReferenceBuilder()
                 .withApiVersion("batch/v1")
                 .withKind("Job")
                 .withNamespace(meta.getNamespace())
@@ -249,16 +249,17 @@ final class CronJobSync {
                 .build();
     }
 
-    private void cleanUp() {
-        cleanUp("Complete", spec.getSuccessfulJobsHistoryLimit());
-        cleanUp("Failed", spec.getFailedJobsHistoryLimit());
+    private void cleanUpFinishedJobs() {
+        cleanUpFinishedJobs("Complete", spec.getSuccessfulJobsHistoryLimit());
+        cleanUpFinishedJobs("Failed", spec.getFailedJobsHistoryLimit());
     }
 
-    private void cleanUp(String end, @Nullable Integer limit) {
+    private void cleanUpFinishedJobs(String conditionType, @Nullable Integer limit) {
         if (limit != null) {
             jobs.stream()
                     .filter(job -> job.getMetadata().getDeletionTimestamp() == null)
-                    .filter(job -> finishedCondition(job).filter(end::equals).isPresent())
+                    .filter(job ->
+                            finishedCondition(job).filter(conditionType::equals).isPresent())
                     .sorted(Comparator.comparing((Job job) -> job.getMetadata().getCreationTimestamp())
                             .reversed())
                     .skip(limit)
@@ -268,7 +269,7 @@ final class CronJobSync {
 
     private void delete(Job job) {
         if (controllerClient.delete(job)) {
-            active.removeIf(each -> refersTo(each, job));
+            activeJobs.removeIf(each -> refersTo(each, job));
             recordEvent("SuccessfulDelete", "Deleted job " + job.getMetadata().getName());
         }
     }

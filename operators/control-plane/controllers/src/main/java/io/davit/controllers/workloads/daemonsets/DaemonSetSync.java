@@ -49,8 +49,8 @@ final class DaemonSetSync {
     private final Set<String> currentHashes;
     private final List<Node> nodes;
     private List<NodeState> nodeStates;
-    private final List<Pod> toCreate = new ArrayList<>();
-    private final List<Pod> toDelete = new ArrayList<>();
+    private final List<Pod> podsToCreate = new ArrayList<>();
+    private final List<Pod> podsToDelete = new ArrayList<>();
     private final List<Instant> backoffExpiries = new ArrayList<>();
 
     DaemonSetSync(
@@ -68,7 +68,7 @@ final class DaemonSetSync {
         this.podControl = podControl;
         this.backoff = backoff;
         this.now = cluster.now();
-        this.revisions = history.of(set, orZero(status().getCollisionCount()));
+        this.revisions = history.syncRevisions(set, orZero(status().getCollisionCount()));
         this.currentHashes = history.currentHashes(set, revisions);
         this.nodes = nodes;
         this.nodeStates = nodeStates();
@@ -84,7 +84,7 @@ final class DaemonSetSync {
             String node, boolean shouldRun, boolean shouldContinueRunning, List<Pod> allPods, List<Pod> pods) {}
 
     private List<NodeState> nodeStates() {
-        Map<String, List<Pod>> byNode = pods.of(set).stream()
+        Map<String, List<Pod>> byNode = pods.claimObjects(set).stream()
                 .filter(pod -> !(pods.isDeleted(pod) && PodStates.isTerminal(pod)))
                 .sorted(Comparator.comparing((Pod pod) -> !PodStates.isScheduled(pod))
                         .thenComparing(pod -> pod.getMetadata().getCreationTimestamp())
@@ -115,12 +115,12 @@ final class DaemonSetSync {
 
     Result sync() {
         nodeStates.forEach(this::syncNode);
-        toDelete.addAll(podsWithoutNode());
-        if (toCreate.isEmpty() && toDelete.isEmpty() && isRollingUpdate()) {
+        podsToDelete.addAll(podsWithoutNode());
+        if (podsToCreate.isEmpty() && podsToDelete.isEmpty() && isRollingUpdate()) {
             performRollingUpdate();
         }
-        podControl.delete(set, toDelete.stream().limit(BURST_REPLICAS).toList());
-        podControl.create(set, toCreate.stream().limit(BURST_REPLICAS).toList());
+        podControl.delete(set, podsToDelete.stream().limit(BURST_REPLICAS).toList());
+        podControl.create(set, podsToCreate.stream().limit(BURST_REPLICAS).toList());
         nodeStates = nodeStates();
         updateStatus();
         Stream<Instant> available = nodeStates.stream()
@@ -138,7 +138,7 @@ final class DaemonSetSync {
     private List<Pod> podsWithoutNode() {
         Set<String> names =
                 nodes.stream().map(node -> node.getMetadata().getName()).collect(Collectors.toSet());
-        return pods.of(set).stream()
+        return pods.claimObjects(set).stream()
                 .filter(pod -> !PodStates.isScheduled(pod) && !pods.isDeleted(pod))
                 .filter(pod -> !DaemonPod.targetNode(pod).isEmpty() && !names.contains(DaemonPod.targetNode(pod)))
                 .toList();
@@ -146,13 +146,13 @@ final class DaemonSetSync {
 
     private void syncNode(NodeState nodeState) {
         if (!nodeState.shouldRun() && !nodeState.shouldContinueRunning()) {
-            toDelete.addAll(nodeState.pods());
+            podsToDelete.addAll(nodeState.pods());
             return;
         }
         boolean delayed = false;
         for (Pod pod : nodeState.pods()) {
             if (PodStates.isTerminal(pod)) {
-                delayed |= !deleteFinished(pod, nodeState.node());
+                delayed |= !deleteFinishedPod(pod, nodeState.node());
             }
         }
         List<Pod> running = nodeState.pods().stream()
@@ -161,25 +161,25 @@ final class DaemonSetSync {
         boolean surges = maxSurge(1) > 0;
         // Without surge two pods never run on a node: the next is created when the last has terminated.
         if (nodeState.shouldRun() && !delayed && (surges ? running : nodeState.allPods()).isEmpty()) {
-            create(nodeState);
+            queuePodCreation(nodeState);
         }
         if (!surges) {
-            running.stream().skip(1).forEach(toDelete::add);
+            running.stream().skip(1).forEach(podsToDelete::add);
             return;
         }
         List<Pod> updated = running.stream().filter(this::isUpdated).toList();
         List<Pod> old = running.stream().filter(pod -> !isUpdated(pod)).toList();
-        updated.stream().skip(1).forEach(toDelete::add);
-        old.stream().skip(1).forEach(toDelete::add);
+        updated.stream().skip(1).forEach(podsToDelete::add);
+        old.stream().skip(1).forEach(podsToDelete::add);
         if (!updated.isEmpty()
                 && !old.isEmpty()
                 && (!PodStates.isReady(old.getFirst()) || isAvailable(updated.getFirst()))) {
-            toDelete.add(old.getFirst());
+            podsToDelete.add(old.getFirst());
         }
     }
 
     /** Returns false if the pod stays until the backoff of its node ends. */
-    private boolean deleteFinished(Pod pod, String node) {
+    private boolean deleteFinishedPod(Pod pod, String node) {
         boolean failed = PodStates.phase(pod).equals("Failed");
         Optional<Instant> delay = failed ? backoff.backoffUntil(set, node, now) : Optional.empty();
         if (delay.isPresent()) {
@@ -195,12 +195,12 @@ final class DaemonSetSync {
                         failed ? Events.Type.WARNING : Events.Type.NORMAL,
                         failed ? "FailedDaemonPod" : "SucceededDaemonPod",
                         message);
-        toDelete.add(pod);
+        podsToDelete.add(pod);
         return true;
     }
 
-    private void create(NodeState nodeState) {
-        toCreate.add(DaemonPod.build(set, nodeState.node(), ControllerHistory.hash(revisions.updateRevision())));
+    private void queuePodCreation(NodeState nodeState) {
+        podsToCreate.add(DaemonPod.build(set, nodeState.node(), ControllerHistory.hash(revisions.updateRevision())));
     }
 
     private boolean isRollingUpdate() {
@@ -243,7 +243,7 @@ final class DaemonSetSync {
             long budget = maxUnavailable(desired) - (used.size() - available);
             for (NodeState nodeState : outdated) {
                 if (!isAvailable(nodeState.pods().getFirst()) || budget-- > 0) {
-                    toDelete.add(nodeState.pods().getFirst());
+                    podsToDelete.add(nodeState.pods().getFirst());
                 }
             }
             return;
@@ -254,9 +254,9 @@ final class DaemonSetSync {
         for (NodeState nodeState : outdated) {
             Pod old = nodeState.pods().getFirst();
             if (nodeState.shouldRun() && (!isAvailable(old) || budget-- > 0)) {
-                create(nodeState);
+                queuePodCreation(nodeState);
             } else if (!nodeState.shouldRun() && isAvailable(old) && surplus-- > 0) {
-                toDelete.add(old);
+                podsToDelete.add(old);
             }
         }
     }
@@ -286,7 +286,7 @@ final class DaemonSetSync {
                 .withUpdatedNumberScheduled(nullIfZero(countNodes(this::isUpdated)))
                 .withNumberAvailable(nullIfZero(available))
                 .withNumberUnavailable(nullIfZero(desired - available))
-                .withCollisionCount(nullIfZero(revisions.collisions()))
+                .withCollisionCount(nullIfZero(revisions.collisionCount()))
                 .build();
         if (!status.equals(set.getStatus())) {
             pods.replaceStatus(new DaemonSetBuilder(set).withStatus(status).build());
@@ -306,7 +306,7 @@ final class DaemonSetSync {
                 .map(each -> each.getMetadata().getName())
                 .collect(Collectors.toSet());
         int limit = Objects.requireNonNullElse(set.getSpec().getRevisionHistoryLimit(), 10);
-        history.cleanUp(revisions, used, Math.max(0, limit - used.size()));
+        history.truncateHistory(revisions, used, Math.max(0, limit - used.size()));
     }
 
     /** Counts the selected nodes by their oldest pod. During a surge, a node is therefore not updated until its old pod has terminated. */

@@ -26,7 +26,7 @@ final class FailureBackoff {
                 new BackoffKey(set.getMetadata().getUid(), set.getMetadata().getGeneration(), node);
         Optional<Instant> end = Optional.ofNullable(expiries.get(placement)).filter(now::isBefore);
         if (end.isEmpty()) {
-            expiries.put(placement, now.plus(backoff.next(placement)));
+            expiries.put(placement, now.plus(backoff.nextDelay(placement)));
         }
         return end;
     }

@@ -31,7 +31,7 @@ public final class DeploymentController implements Controller {
                 Deployment.class,
                 ReplicaSet.class,
                 deployment -> deployment.getSpec().getSelector());
-        Cache<Pod> pods = ControlledObjects.byController(cluster, Pod.class);
+        Cache<Pod> pods = ControlledObjects.cacheByController(cluster, Pod.class);
         return ControllerClient.requeueOnConflict(key -> deployments
                 .get(key)
                 .map(deployment -> new DeploymentSync(cluster, deployment, sets, pods).sync())

@@ -67,7 +67,7 @@ final class DeploymentStatusCalculator {
     }
 
     void onReplicaSetFound(ReplicaSet set) {
-        if (hasDeadline() && condition(PROGRESSING).isEmpty()) {
+        if (hasDeadline() && findCondition(PROGRESSING).isEmpty()) {
             setProgressing("True", "FoundNewReplicaSet", "Found new replica set \"%s\"".formatted(name(set)));
         }
     }
@@ -87,7 +87,7 @@ final class DeploymentStatusCalculator {
     /** Reports that the rollout is paused or resumed. */
     void updatePausedCondition() {
         String reason =
-                condition(PROGRESSING).map(DeploymentCondition::getReason).orElse("");
+                findCondition(PROGRESSING).map(DeploymentCondition::getReason).orElse("");
         if (!hasDeadline() || reason.equals(TIMED_OUT)) {
             return;
         }
@@ -135,13 +135,14 @@ final class DeploymentStatusCalculator {
             if (isComplete(status)) {
                 setProgressing("True", NEW_REPLICA_SET_AVAILABLE, name + " has successfully progressed.");
             } else if (hasProgressed(status)) {
-                String since = condition(PROGRESSING)
+                String since = findCondition(PROGRESSING)
                         .filter(each -> each.getStatus().equals("True"))
                         .map(DeploymentCondition::getLastTransitionTime)
                         .orElseGet(this::timestamp);
                 conditions.removeIf(each -> each.getType().equals(PROGRESSING));
-                conditions.add(condition(PROGRESSING, "True", "ReplicaSetUpdated", name + " is progressing.", since));
-            } else if (deadline().filter(end -> !end.isAfter(now)).isPresent()) {
+                conditions.add(
+                        newCondition(PROGRESSING, "True", "ReplicaSetUpdated", name + " is progressing.", since));
+            } else if (progressDeadline().filter(end -> !end.isAfter(now)).isPresent()) {
                 setProgressing("False", TIMED_OUT, name + " has timed out progressing.");
             }
         }
@@ -150,9 +151,9 @@ final class DeploymentStatusCalculator {
     }
 
     /** Returns the progress deadline; empty if the rollout is complete or cannot time out. */
-    Optional<Instant> deadline() {
+    Optional<Instant> progressDeadline() {
         return hasDeadline() && !reason().equals(NEW_REPLICA_SET_AVAILABLE) && !reason().equals(TIMED_OUT)
-                ? condition(PROGRESSING)
+                ? findCondition(PROGRESSING)
                         .map(each -> Instant.parse(each.getLastUpdateTime())
                                 .plusSeconds(deployment.getSpec().getProgressDeadlineSeconds()))
                 : Optional.empty();
@@ -182,14 +183,16 @@ final class DeploymentStatusCalculator {
     /** Copies a ReplicaSet's failure condition to the Deployment, preferring the current ReplicaSet's. */
     private void copyReplicaFailure(@Nullable ReplicaSet current, List<ReplicaSet> all) {
         Optional<ReplicaSetCondition> failure = Optional.ofNullable(current)
-                .flatMap(DeploymentStatusCalculator::failure)
-                .or(() -> all.stream().flatMap(set -> failure(set).stream()).findFirst());
+                .flatMap(DeploymentStatusCalculator::replicaFailureCondition)
+                .or(() -> all.stream()
+                        .flatMap(set -> replicaFailureCondition(set).stream())
+                        .findFirst());
         failure.ifPresentOrElse(
                 each -> setCondition(REPLICA_FAILURE, each.getStatus(), each.getReason(), each.getMessage()),
                 () -> conditions.removeIf(each -> each.getType().equals(REPLICA_FAILURE)));
     }
 
-    private static Optional<ReplicaSetCondition> failure(ReplicaSet set) {
+    private static Optional<ReplicaSetCondition> replicaFailureCondition(ReplicaSet set) {
         return set.getStatus() == null
                 ? Optional.empty()
                 : set.getStatus().getConditions().stream()
@@ -203,7 +206,7 @@ final class DeploymentStatusCalculator {
 
     /** Sets a condition, unless it already has this status and reason. */
     private void setCondition(String type, String status, String reason, String message) {
-        Optional<DeploymentCondition> existing = condition(type);
+        Optional<DeploymentCondition> existing = findCondition(type);
         if (existing.filter(each -> each.getStatus().equals(status) && reason.equals(each.getReason()))
                 .isPresent()) {
             return;
@@ -212,10 +215,10 @@ final class DeploymentStatusCalculator {
                 .map(DeploymentCondition::getLastTransitionTime)
                 .orElseGet(this::timestamp);
         conditions.removeIf(each -> each.getType().equals(type));
-        conditions.add(condition(type, status, reason, message, since));
+        conditions.add(newCondition(type, status, reason, message, since));
     }
 
-    private DeploymentCondition condition(String type, String status, String reason, String message, String since) {
+    private DeploymentCondition newCondition(String type, String status, String reason, String message, String since) {
         return new DeploymentConditionBuilder()
                 .withType(type)
                 .withStatus(status)
@@ -226,12 +229,12 @@ final class DeploymentStatusCalculator {
                 .build();
     }
 
-    private Optional<DeploymentCondition> condition(String type) {
+    private Optional<DeploymentCondition> findCondition(String type) {
         return conditions.stream().filter(each -> each.getType().equals(type)).findFirst();
     }
 
     private String reason() {
-        return condition(PROGRESSING)
+        return findCondition(PROGRESSING)
                 .map(each -> Objects.requireNonNullElse(each.getReason(), ""))
                 .orElse("");
     }

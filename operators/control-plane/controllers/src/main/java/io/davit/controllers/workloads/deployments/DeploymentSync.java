@@ -68,8 +68,8 @@ final class DeploymentSync {
         this.rollout = Rollout.of(deployment);
         this.now = cluster.now();
         this.statusCalculator = new DeploymentStatusCalculator(deployment, now);
-        this.revision = RevisionAnnotations.of(deployment);
-        this.oldReplicaSets = new ArrayList<>(replicaSets.of(deployment));
+        this.revision = RevisionAnnotations.revisionOf(deployment);
+        this.oldReplicaSets = new ArrayList<>(replicaSets.claimObjects(deployment));
         oldReplicaSets.sort(OLDEST_FIRST);
         this.newReplicaSet = oldReplicaSets.stream()
                 .filter(set -> PodTemplates.equalIgnoreHash(
@@ -95,7 +95,7 @@ final class DeploymentSync {
         if (paused || isScalingEvent()) {
             scale();
             if (paused) {
-                cleanUp();
+                cleanUpOldReplicaSets();
             }
             updateStatus(statusCalculator.calculateStatus(rollout, newReplicaSet, allReplicaSets()));
             return Result.done();
@@ -106,11 +106,11 @@ final class DeploymentSync {
         DeploymentStatus status =
                 statusCalculator.calculateStatusWithProgress(rollout, newReplicaSet, allReplicaSets());
         if (newReplicaSet != null && statusCalculator.isComplete(status) && !(isRecreateStrategy() && hasOldPods())) {
-            cleanUp();
+            cleanUpOldReplicaSets();
         }
         updateStatus(status);
         return statusCalculator
-                .deadline()
+                .progressDeadline()
                 .map(end -> Result.requeueAfter(Duration.between(now, end.plusSeconds(1))))
                 .orElse(Result.done());
     }
@@ -156,7 +156,7 @@ final class DeploymentSync {
                     .build());
             newReplicaSet = set;
         }
-        revision = RevisionAnnotations.of(set);
+        revision = RevisionAnnotations.revisionOf(set);
         statusCalculator.onReplicaSetFound(set);
     }
 
@@ -223,7 +223,7 @@ final class DeploymentSync {
             created = same.get();
         }
         newReplicaSet = created;
-        revision = RevisionAnnotations.of(created);
+        revision = RevisionAnnotations.revisionOf(created);
         return true;
     }
 
@@ -258,7 +258,7 @@ final class DeploymentSync {
     private ReplicaSet desiredReplicaSet() {
         String hash = PodTemplates.hash(
                 cluster.api().toTree(deployment.getSpec().getTemplate()), statusCalculator.collisionCount());
-        ReplicaSet set = NewReplicaSet.of(deployment, hash);
+        ReplicaSet set = NewReplicaSet.build(deployment, hash);
         int size = isRecreateStrategy()
                 ? rollout.replicas()
                 : rollout.scaledUpSize(new Rollout.ReplicaSetSize(name(set), 0, 0, 0), sizesOf(oldReplicaSets));
@@ -294,18 +294,18 @@ final class DeploymentSync {
     private boolean isSaturated(ReplicaSet set) {
         return set.getSpec().getReplicas() == rollout.replicas()
                 && RevisionAnnotations.desiredReplicas(set) == rollout.replicas()
-                && sizeOf(set).available() == rollout.replicas();
+                && sizeOf(set).availableReplicas() == rollout.replicas();
     }
 
     /** Deletes old ReplicaSets beyond the revision history limit, oldest first. */
-    private void cleanUp() {
+    private void cleanUpOldReplicaSets() {
         Integer limit = deployment.getSpec().getRevisionHistoryLimit();
         if (limit == null || limit == NO_LIMIT) {
             return;
         }
         oldReplicaSets.stream()
                 .filter(set -> set.getMetadata().getDeletionTimestamp() == null)
-                .sorted(Comparator.comparingLong(RevisionAnnotations::of))
+                .sorted(Comparator.comparingLong(RevisionAnnotations::revisionOf))
                 .limit(Math.max(0, oldReplicaSets.size() - limit))
                 .filter(DeploymentSync::isEmpty)
                 .forEach(controllerClient::delete);

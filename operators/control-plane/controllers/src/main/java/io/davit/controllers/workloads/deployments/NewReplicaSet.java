@@ -18,7 +18,7 @@ final class NewReplicaSet {
     /**
      * @param hash the pod template hash, which is the name's suffix and a label of the pods
      */
-    static ReplicaSet of(Deployment deployment, String hash) {
+    static ReplicaSet build(Deployment deployment, String hash) {
         PodTemplateSpec template = new PodTemplateSpecBuilder(
                         deployment.getSpec().getTemplate())
                 .editOrNewMetadata()

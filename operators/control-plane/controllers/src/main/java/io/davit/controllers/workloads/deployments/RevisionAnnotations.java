@@ -28,12 +28,12 @@ final class RevisionAnnotations {
 
     private RevisionAnnotations() {}
 
-    static long of(HasMetadata object) {
+    static long revisionOf(HasMetadata object) {
         return longAnnotation(object, REVISION);
     }
 
     static long maxRevision(Collection<ReplicaSet> sets) {
-        return sets.stream().mapToLong(RevisionAnnotations::of).max().orElse(0);
+        return sets.stream().mapToLong(RevisionAnnotations::revisionOf).max().orElse(0);
     }
 
     /** Returns the Deployment's desired replicas when the ReplicaSet was last scaled; -1 if unknown. */
@@ -54,7 +54,7 @@ final class RevisionAnnotations {
                 annotations.put(name, value);
             }
         });
-        long before = set == null ? 0 : of(set);
+        long before = set == null ? 0 : revisionOf(set);
         if (before < revision) {
             annotations.put(REVISION, Long.toString(revision));
             if (before > 0) {

@@ -26,7 +26,7 @@ record Rollout(int replicas, int surge, int unavailable) {
      *
      * @param maxReplicas the Deployment's maximum number of pods when this size was chosen; 0 if unknown
      */
-    record ReplicaSetSize(String name, int size, int available, int maxReplicas) {}
+    record ReplicaSetSize(String name, int size, int availableReplicas, int maxReplicas) {}
 
     static Rollout of(Deployment deployment) {
         int replicas = deployment.getSpec().getReplicas();
@@ -67,18 +67,18 @@ record Rollout(int replicas, int surge, int unavailable) {
      */
     Map<String, Integer> scaledDownSizes(ReplicaSetSize current, List<ReplicaSetSize> old) {
         Map<String, Integer> sizes = new LinkedHashMap<>();
-        int spare = current.size() + totalSize(old) - minAvailable() - (current.size() - current.available());
+        int spare = current.size() + totalSize(old) - minAvailable() - (current.size() - current.availableReplicas());
         if (spare <= 0) {
             return sizes;
         }
         List<ReplicaSetSize> left = new ArrayList<>();
         for (ReplicaSetSize replicaSetSize : old) {
-            int less = Math.min(spare, Math.max(0, replicaSetSize.size() - replicaSetSize.available()));
+            int less = Math.min(spare, Math.max(0, replicaSetSize.size() - replicaSetSize.availableReplicas()));
             spare -= less;
             left.add(recordScaleDown(sizes, replicaSetSize, less));
         }
-        int available = current.available()
-                + old.stream().mapToInt(ReplicaSetSize::available).sum();
+        int available = current.availableReplicas()
+                + old.stream().mapToInt(ReplicaSetSize::availableReplicas).sum();
         int excess = available - minAvailable();
         for (ReplicaSetSize replicaSetSize : left) {
             int less = Math.min(Math.max(0, excess), replicaSetSize.size());
@@ -96,7 +96,7 @@ record Rollout(int replicas, int surge, int unavailable) {
         return new ReplicaSetSize(
                 replicaSetSize.name(),
                 replicaSetSize.size() - less,
-                replicaSetSize.available(),
+                replicaSetSize.availableReplicas(),
                 replicaSetSize.maxReplicas());
     }
 

@@ -121,7 +121,7 @@ record JobOutcome(boolean success, String reason, String message) {
         if (!"OnFailure".equals(spec.getTemplate().getSpec().getRestartPolicy())) {
             return false;
         }
-        int restarts = active.stream().mapToInt(JobPods::restarts).sum();
+        int restarts = active.stream().mapToInt(JobPods::restartCount).sum();
         return limit == 0 ? restarts > 0 : restarts >= limit;
     }
 

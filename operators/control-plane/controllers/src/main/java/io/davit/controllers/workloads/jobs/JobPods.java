@@ -41,7 +41,7 @@ final class JobPods {
             .thenComparing(pod -> PodStates.phase(pod).equals("Running"))
             .thenComparing(PodStates::isReady)
             .thenComparing(pod -> PodStates.readySince(pod).orElse(Instant.MAX), Comparator.reverseOrder())
-            .thenComparing(JobPods::restarts, Comparator.reverseOrder())
+            .thenComparing(JobPods::restartCount, Comparator.reverseOrder())
             .thenComparing(pod -> pod.getMetadata().getCreationTimestamp(), Comparator.reverseOrder());
 
     private JobPods() {}
@@ -89,7 +89,7 @@ final class JobPods {
         }
         int counted = previousFailures(replaced)
                 + (PodFailureRules.evaluate(job, replaced).isIgnored() ? 0 : 1);
-        int ignored = attempt(replaced) - counted;
+        int ignored = attemptNumber(replaced) - counted;
         return ignored == 0
                 ? Map.of(INDEX_FAILURE_COUNT, Integer.toString(counted))
                 : Map.of(
@@ -100,7 +100,7 @@ final class JobPods {
     }
 
     /** Returns the attempt number of the pod's index, starting at 1. Applies only with {@code backoffLimitPerIndex}. */
-    static int attempt(Pod pod) {
+    static int attemptNumber(Pod pod) {
         return previousFailures(pod)
                 + intAnnotation(pod, INDEX_IGNORED_FAILURE_COUNT).orElse(0)
                 + 1;
@@ -174,7 +174,7 @@ final class JobPods {
                 && pod.getMetadata().getFinalizers().contains(TRACKING_FINALIZER);
     }
 
-    static int restarts(Pod pod) {
+    static int restartCount(Pod pod) {
         return containerStatuses(pod).mapToInt(ContainerStatus::getRestartCount).sum();
     }
 

@@ -78,7 +78,7 @@ final class JobSync {
     }
 
     Result sync() {
-        List<Pod> all = pods.of(job);
+        List<Pod> all = pods.claimObjects(job);
         if (isFinished() || job.getMetadata().getDeletionTimestamp() != null) {
             all.forEach(finalizers::removeFinalizer);
             return Result.done();
@@ -130,7 +130,7 @@ final class JobSync {
         }
         finished.stream()
                 .filter(pod -> !counter.isRecorded(pod.getMetadata().getUid()))
-                .forEach(this::recordFinished);
+                .forEach(this::recordFinishedPod);
         if (outcome.isEmpty()) {
             long uncounted = awaitingReplacement.values().stream()
                     .filter(pod -> !PodFailureRules.evaluate(job, pod).isIgnored())
@@ -175,23 +175,23 @@ final class JobSync {
     }
 
     private void findAwaitingReplacement(List<Pod> held, List<Pod> active) {
-        Set<Integer> running = indexes(active);
+        Set<Integer> running = completionIndexesOf(active);
         held.stream()
                 .filter(pod ->
                         isFailed(pod) && !counter.isRecorded(pod.getMetadata().getUid()))
-                .sorted(Comparator.comparingInt(JobPods::attempt))
+                .sorted(Comparator.comparingInt(JobPods::attemptNumber))
                 .forEach(pod -> JobPods.completionIndex(job, pod).stream()
                         .filter(index -> !isIndexFinished(index) && !running.contains(index))
                         .forEach(index -> awaitingReplacement.put(index, pod)));
     }
 
-    private Set<Integer> indexes(List<Pod> subset) {
+    private Set<Integer> completionIndexesOf(List<Pod> subset) {
         return subset.stream()
                 .flatMap(pod -> JobPods.completionIndex(job, pod).stream().boxed())
                 .collect(Collectors.toSet());
     }
 
-    private void recordFinished(Pod pod) {
+    private void recordFinishedPod(Pod pod) {
         String uid = pod.getMetadata().getUid();
         boolean indexed = JobPods.isIndexed(job);
         if (PodStates.phase(pod).equals("Succeeded")) {
@@ -235,7 +235,7 @@ final class JobSync {
     }
 
     private void manageActivePods(List<Pod> all, List<Pod> active) {
-        int desired = desiredActive(active.size());
+        int desired = desiredActiveCount(active.size());
         List<Pod> surplus = JobPods.excessPods(job, active, desired);
         if (!surplus.isEmpty()) {
             deleteExcessPods(surplus.stream().limit(MAX_PODS_PER_SYNC).toList());
@@ -262,7 +262,7 @@ final class JobSync {
     }
 
     /** Returns the desired number of active pods. */
-    private int desiredActive(int active) {
+    private int desiredActiveCount(int active) {
         JobSpec spec = job.getSpec();
         int parallelism = orZero(spec.getParallelism());
         if (spec.getCompletions() == null) {
@@ -275,20 +275,21 @@ final class JobSync {
         if (!JobPods.isIndexed(job)) {
             return Collections.nCopies(count, JobPods.build(job));
         }
-        Set<Integer> used = indexes(existing);
+        Set<Integer> used = completionIndexesOf(existing);
         return IntStream.range(0, orZero(job.getSpec().getCompletions()))
                 .filter(index -> !isIndexFinished(index) && !used.contains(index))
                 .limit(count)
                 .filter(index -> {
                     Pod failed = awaitingReplacement.get(index);
-                    return failed == null || isBackoffOver(JobPods.backoffExpiry(failed, JobPods.attempt(failed)));
+                    return failed == null
+                            || isBackoffOver(JobPods.backoffExpiry(failed, JobPods.attemptNumber(failed)));
                 })
                 .mapToObj(index -> JobPods.build(job, index, awaitingReplacement.get(index)))
                 .toList();
     }
 
     private void updateStatus() {
-        List<Pod> all = pods.of(job);
+        List<Pod> all = pods.claimObjects(job);
         List<Pod> active = activePods(all);
         int terminating = terminatingPods(all).size();
         boolean finished = outcome.isPresent()

@@ -37,10 +37,10 @@ final class TrackingFinalizers {
     boolean hasFinalizer(Pod pod) {
         return JobPods.isTracked(pod)
                 && !deletedPods.containsKey(pod.getMetadata().getUid())
-                && cached(pod).filter(JobPods::isTracked).isPresent();
+                && getCachedPod(pod).filter(JobPods::isTracked).isPresent();
     }
 
-    private Optional<Pod> cached(Pod pod) {
+    private Optional<Pod> getCachedPod(Pod pod) {
         return pods.get(Key.of(pod))
                 .filter(now ->
                         now.getMetadata().getUid().equals(pod.getMetadata().getUid()));
@@ -73,7 +73,7 @@ final class TrackingFinalizers {
     }
 
     private void markDeleted(Pod pod) {
-        deletedPods.values().removeIf(each -> cached(each).isEmpty());
+        deletedPods.values().removeIf(each -> getCachedPod(each).isEmpty());
         deletedPods.put(pod.getMetadata().getUid(), pod);
     }
 }

@@ -30,21 +30,22 @@ final class DeletionOrder {
      */
     static List<Pod> podsToDelete(List<Pod> pods, int count, List<Pod> neighbors, Instant now) {
         Map<String, Long> podsPerNode = neighbors.stream()
-                .map(DeletionOrder::node)
+                .map(DeletionOrder::nodeName)
                 .collect(Collectors.groupingBy(Function.identity(), Collectors.counting()));
-        return pods.stream().sorted(order(podsPerNode, now)).limit(count).toList();
+        return pods.stream().sorted(comparator(podsPerNode, now)).limit(count).toList();
     }
 
-    private static Comparator<Pod> order(Map<String, Long> podsPerNode, Instant now) {
-        return Comparator.comparing((Pod pod) -> !node(pod).isEmpty())
+    private static Comparator<Pod> comparator(Map<String, Long> podsPerNode, Instant now) {
+        return Comparator.comparing((Pod pod) -> !nodeName(pod).isEmpty())
                 .thenComparingInt(pod -> PHASES.indexOf(PodStates.phase(pod)))
                 .thenComparing(PodStates::isReady)
                 .thenComparingLong(DeletionOrder::deletionCost)
-                .thenComparing(Comparator.comparingLong((Pod pod) -> podsPerNode.getOrDefault(node(pod), 0L))
+                .thenComparing(Comparator.comparingLong((Pod pod) -> podsPerNode.getOrDefault(nodeName(pod), 0L))
                         .reversed())
                 .thenComparingInt(
                         pod -> logarithmicAge(PodStates.readySince(pod).orElse(Instant.EPOCH), now))
-                .thenComparing(Comparator.comparingInt(DeletionOrder::restarts).reversed())
+                .thenComparing(
+                        Comparator.comparingInt(DeletionOrder::restartCount).reversed())
                 .thenComparingInt(
                         pod -> logarithmicAge(Instant.parse(pod.getMetadata().getCreationTimestamp()), now))
                 .thenComparing(pod -> pod.getMetadata().getUid());
@@ -59,7 +60,7 @@ final class DeletionOrder {
         return age <= 0 ? -1 : 63 - Long.numberOfLeadingZeros(age);
     }
 
-    private static String node(Pod pod) {
+    private static String nodeName(Pod pod) {
         return Objects.requireNonNullElse(pod.getSpec().getNodeName(), "");
     }
 
@@ -74,7 +75,7 @@ final class DeletionOrder {
         }
     }
 
-    private static int restarts(Pod pod) {
+    private static int restartCount(Pod pod) {
         return pod.getStatus() == null
                 ? 0
                 : pod.getStatus().getContainerStatuses().stream()

@@ -94,7 +94,7 @@ public final class ReplicaSetController<T extends HasMetadata> implements Contro
 
         Result sync(T owner) {
             Optional<ReplicaStatus.Failure> failure = Optional.empty();
-            List<Pod> all = pods.of(owner);
+            List<Pod> all = pods.claimObjects(owner);
             if (owner.getMetadata().getDeletionTimestamp() == null) {
                 List<Pod> active = activePods(all);
                 int missing = adapter.spec(owner).getReplicas() - active.size();
@@ -104,7 +104,7 @@ public final class ReplicaSetController<T extends HasMetadata> implements Contro
                     failure = Optional.of(new ReplicaStatus.Failure(missing > 0 ? "FailedCreate" : "FailedDelete", e));
                 }
                 if (missing != 0) {
-                    all = pods.of(owner);
+                    all = pods.claimObjects(owner);
                 }
             }
             Instant now = cluster.now();
@@ -134,7 +134,7 @@ public final class ReplicaSetController<T extends HasMetadata> implements Contro
                 podControl.create(owner, Collections.nCopies(Math.min(missing, BURST_REPLICAS), pod));
             } else if (missing < 0) {
                 List<Pod> surplus = DeletionOrder.podsToDelete(
-                        active, Math.min(-missing, BURST_REPLICAS), relatedPods.of(owner), cluster.now());
+                        active, Math.min(-missing, BURST_REPLICAS), relatedPods.forOwner(owner), cluster.now());
                 podControl.delete(owner, surplus);
             }
         }
@@ -159,11 +159,11 @@ public final class ReplicaSetController<T extends HasMetadata> implements Contro
         private final Cache<Pod> pods;
 
         RelatedPods(Cluster cluster) {
-            this.replicaSets = ControlledObjects.byController(cluster, ReplicaSet.class);
-            this.pods = ControlledObjects.byController(cluster, Pod.class);
+            this.replicaSets = ControlledObjects.cacheByController(cluster, ReplicaSet.class);
+            this.pods = ControlledObjects.cacheByController(cluster, Pod.class);
         }
 
-        List<Pod> of(HasMetadata owner) {
+        List<Pod> forOwner(HasMetadata owner) {
             Stream<String> uids = ControllerRefs.controllerOf(owner)
                     .map(deployment -> ControlledObjects.controlledBy(replicaSets, deployment.getUid()).stream()
                             .map(set -> set.getMetadata().getUid()))

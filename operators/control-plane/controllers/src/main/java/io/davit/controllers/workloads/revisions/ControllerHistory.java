@@ -63,9 +63,9 @@ public final class ControllerHistory<O extends HasMetadata> {
      * The revision of the owner's current template, and all of its revisions.
      *
      * @param all oldest first
-     * @param collisions the number of name collisions so far
+     * @param collisionCount the number of name collisions so far
      */
-    public record Revisions(ControllerRevision updateRevision, List<ControllerRevision> all, int collisions) {
+    public record Revisions(ControllerRevision updateRevision, List<ControllerRevision> all, int collisionCount) {
 
         public Optional<ControllerRevision> findByName(String name) {
             return all.stream()
@@ -79,18 +79,18 @@ public final class ControllerHistory<O extends HasMetadata> {
      *
      * @param owner not a terminating one: the garbage collector would delete each new revision, and the owner would never be deleted
      */
-    public Revisions of(O owner, int collisions) {
-        List<ControllerRevision> all = new ArrayList<>(revisions.of(owner));
+    public Revisions syncRevisions(O owner, int collisions) {
+        List<ControllerRevision> all = new ArrayList<>(revisions.claimObjects(owner));
         all.replaceAll(each -> ensureHashLabel(owner, each));
         all.sort(Comparator.comparing(ControllerRevision::getRevision)
                 .thenComparing(each -> each.getMetadata().getName()));
-        ObjectNode data = data(owner);
+        ObjectNode data = revisionData(owner);
         long next = all.isEmpty() ? 1 : all.getLast().getRevision() + 1;
         Optional<ControllerRevision> same = all.reversed().stream()
-                .filter(each -> template(each).equals(template.apply(owner)))
+                .filter(each -> templateOf(each).equals(template.apply(owner)))
                 .findFirst();
         if (same.isEmpty()) {
-            return create(owner, data, all, next, collisions);
+            return createRevision(owner, data, all, next, collisions);
         }
         ControllerRevision update = same.get();
         if (!update.equals(all.getLast())) {
@@ -115,7 +115,8 @@ public final class ControllerHistory<O extends HasMetadata> {
         return revisions.recordWrite(owner, controllerClient.patchMetadata(revision, metadata));
     }
 
-    private Revisions create(O owner, ObjectNode data, List<ControllerRevision> all, long number, int collisions) {
+    private Revisions createRevision(
+            O owner, ObjectNode data, List<ControllerRevision> all, long number, int collisions) {
         for (int collisionCount = collisions; ; collisionCount++) {
             ControllerRevision desired = newRevision(owner, data, number, collisionCount);
             try {
@@ -132,7 +133,7 @@ public final class ControllerHistory<O extends HasMetadata> {
                         desired.getMetadata().getName());
                 // It may have just been orphaned, or still belong to a deleted owner of the same name.
                 if (existing.filter(each -> ControllerRefs.controls(owner, each)
-                                || template(each).equals(template.apply(owner)))
+                                || templateOf(each).equals(template.apply(owner)))
                         .isPresent()) {
                     all.add(existing.get());
                     return new Revisions(existing.get(), all, collisionCount);
@@ -163,7 +164,7 @@ public final class ControllerHistory<O extends HasMetadata> {
     }
 
     /** Deletes the revisions beyond the limit that no pod uses, oldest first. */
-    public void cleanUp(Revisions existing, Set<String> used, int limit) {
+    public void truncateHistory(Revisions existing, Set<String> used, int limit) {
         List<ControllerRevision> unused = existing.all().stream()
                 .filter(each -> !used.contains(each.getMetadata().getName()) && !each.equals(existing.updateRevision()))
                 .toList();
@@ -181,14 +182,14 @@ public final class ControllerHistory<O extends HasMetadata> {
     /** The hashes of all revisions with the owner's current template. There are several if different controllers have each created one. */
     public Set<String> currentHashes(O owner, Revisions existing) {
         return existing.all().stream()
-                .filter(each ->
-                        each.equals(existing.updateRevision()) || template(each).equals(template.apply(owner)))
+                .filter(each -> each.equals(existing.updateRevision())
+                        || templateOf(each).equals(template.apply(owner)))
                 .flatMap(each ->
                         Stream.of(hash(each), each.getMetadata().getLabels().getOrDefault(REVISION_HASH, hash(each))))
                 .collect(Collectors.toSet());
     }
 
-    public PodTemplateSpec template(ControllerRevision revision) {
+    public PodTemplateSpec templateOf(ControllerRevision revision) {
         JsonNode template = api.toTree(revision.getData()).at("/spec/template");
         if (template instanceof ObjectNode content) {
             content.remove("$patch");
@@ -196,7 +197,7 @@ public final class ControllerHistory<O extends HasMetadata> {
         return api.fromTree(template, PodTemplateSpec.class);
     }
 
-    private ObjectNode data(O owner) {
+    private ObjectNode revisionData(O owner) {
         ObjectNode data = JsonNodeFactory.instance.objectNode();
         JsonNode content = api.toTree(template.apply(owner));
         ((ObjectNode) content).put("$patch", "replace");

@@ -43,7 +43,7 @@ final class StatefulPodControl {
     }
 
     /** Creates the missing PVCs and then the pod; empty if the pod has to wait. */
-    Optional<Pod> create(StatefulSet set, Pod pod, List<PersistentVolumeClaim> desired) {
+    Optional<Pod> createPod(StatefulSet set, Pod pod, List<PersistentVolumeClaim> desired) {
         String name = pod.getMetadata().getName();
         if (desired.stream()
                 .flatMap(claim -> claims.get(Key.of(claim)).stream())
@@ -85,10 +85,10 @@ final class StatefulPodControl {
     void createClaims(StatefulSet set, Pod pod, List<PersistentVolumeClaim> desired) {
         desired.stream()
                 .filter(claim -> claims.get(Key.of(claim)).isEmpty())
-                .forEach(claim -> create(set, claim, pod.getMetadata().getName()));
+                .forEach(claim -> createPvc(set, claim, pod.getMetadata().getName()));
     }
 
-    private void create(StatefulSet set, PersistentVolumeClaim claim, String pod) {
+    private void createPvc(StatefulSet set, PersistentVolumeClaim claim, String pod) {
         String name = claim.getMetadata().getName();
         try {
             claims.wrote(controllerClient.create(claim));
@@ -122,7 +122,7 @@ final class StatefulPodControl {
         pods.recordWrite(set, controllerClient.patchMetadata(pod, metadata));
     }
 
-    void delete(StatefulSet set, Pod pod) {
+    void deletePod(StatefulSet set, Pod pod) {
         String description = "Delete Pod " + pod.getMetadata().getName();
         if (pods.delete(set, pod)) {
             recordEvent(set, Events.Type.NORMAL, "SuccessfulDelete", description, " successful");

@@ -49,7 +49,7 @@ public final class StatefulSetController implements Controller {
         StatefulPodControl control = new StatefulPodControl(cluster, pods, claims);
         return ControllerClient.requeueOnConflict(key -> sets.get(key)
                 .filter(set -> !set.isMarkedForDeletion())
-                .map(set -> new StatefulSetSync(cluster, set, pods.of(set), history, control).sync())
+                .map(set -> new StatefulSetSync(cluster, set, pods.claimObjects(set), history, control).sync())
                 .orElse(Result.done()));
     }
 

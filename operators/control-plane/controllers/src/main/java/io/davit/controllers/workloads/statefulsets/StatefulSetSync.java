@@ -61,7 +61,7 @@ final class StatefulSetSync {
         pods.stream()
                 .filter(pod -> PodIdentity.ordinal(set, pod) >= 0)
                 .forEach(pod -> this.pods.put(PodIdentity.ordinal(set, pod), pod));
-        this.revisions = history.of(set, orZero(status().getCollisionCount()));
+        this.revisions = history.syncRevisions(set, orZero(status().getCollisionCount()));
         this.currentRevision = Optional.ofNullable(status().getCurrentRevision())
                 .filter(name -> revisions.findByName(name).isPresent())
                 .orElseGet(this::updateRevision);
@@ -111,10 +111,10 @@ final class StatefulSetSync {
         for (int ordinal = startOrdinal; ordinal < endOrdinal; ordinal++) {
             Pod pod = pods.get(ordinal);
             if (pod == null) {
-                create(ordinal);
+                createPod(ordinal);
                 complete &= pods.containsKey(ordinal);
             } else if (PodStates.isTerminal(pod) && !control.isDeleted(pod)) {
-                control.delete(set, pod);
+                control.deletePod(set, pod);
             } else if (isAvailable(pod)) {
                 continue;
             } else if (PodStates.phase(pod).equals("Pending") && !control.isDeleted(pod)) {
@@ -127,7 +127,7 @@ final class StatefulSetSync {
         return complete;
     }
 
-    private void create(int ordinal) {
+    private void createPod(int ordinal) {
         // Without a partition, pods that the rolling update has not reached keep their revision.
         int retained = spec.getUpdateStrategy().getRollingUpdate() == null
                 ? orZero(status().getCurrentReplicas())
@@ -135,8 +135,12 @@ final class StatefulSetSync {
         String name = ordinal < startOrdinal + retained && isRollingUpdate() ? currentRevision : updateRevision();
         ControllerRevision revision = revisions.findByName(name).orElse(revisions.updateRevision());
         Pod pod = PodIdentity.buildPod(
-                set, history.template(revision), ordinal, revision.getMetadata().getName());
-        control.create(set, pod, PodIdentity.buildPvcs(set, ordinal)).ifPresent(created -> pods.put(ordinal, created));
+                set,
+                history.templateOf(revision),
+                ordinal,
+                revision.getMetadata().getName());
+        control.createPod(set, pod, PodIdentity.buildPvcs(set, ordinal))
+                .ifPresent(created -> pods.put(ordinal, created));
     }
 
     /** Deletes the pods outside the range of ordinals, the highest first. In order, an unavailable one waits until all below it are available. */
@@ -146,13 +150,13 @@ final class StatefulSetSync {
         applyRetentionPolicy(outside, true);
         List<Pod> condemned = List.copyOf(outside.descendingMap().values());
         if (!isOrderedReady() || condemned.isEmpty()) {
-            condemned.stream().filter(pod -> !control.isDeleted(pod)).forEach(pod -> control.delete(set, pod));
+            condemned.stream().filter(pod -> !control.isDeleted(pod)).forEach(pod -> control.deletePod(set, pod));
             return true;
         }
         Pod highest = condemned.getFirst();
         if (!control.isDeleted(highest)
                 && (isAvailable(highest) || condemned.stream().skip(1).allMatch(this::isAvailable))) {
-            control.delete(set, highest);
+            control.deletePod(set, highest);
         }
         return false;
     }
@@ -164,8 +168,8 @@ final class StatefulSetSync {
             if (pod == null) {
                 return;
             }
-            if (!updateRevision().equals(revision(pod)) && !control.isDeleted(pod)) {
-                control.delete(set, pod);
+            if (!updateRevision().equals(revisionOf(pod)) && !control.isDeleted(pod)) {
+                control.deletePod(set, pod);
                 return;
             }
             if (!isAvailable(pod)) {
@@ -186,7 +190,7 @@ final class StatefulSetSync {
                         .isPresent();
     }
 
-    private static String revision(Pod pod) {
+    private static String revisionOf(Pod pod) {
         return Objects.requireNonNullElse(pod.getMetadata().getLabels().get(PodIdentity.REVISION_LABEL), "");
     }
 
@@ -206,7 +210,8 @@ final class StatefulSetSync {
 
     private void updateStatus() {
         long ready = countPods(pod -> PodStates.phase(pod).equals("Running") && PodStates.isReady(pod));
-        long updated = countPods(pod -> !control.isDeleted(pod) && revision(pod).equals(updateRevision()));
+        long updated =
+                countPods(pod -> !control.isDeleted(pod) && revisionOf(pod).equals(updateRevision()));
         if (isRollingUpdate() && updated == pods.size() && ready == pods.size() && pods.size() == spec.getReplicas()) {
             currentRevision = updateRevision();
         }
@@ -216,19 +221,19 @@ final class StatefulSetSync {
                 .withReadyReplicas(nullIfZero((int) ready))
                 .withAvailableReplicas((int) countPods(this::hasBeenReady))
                 .withCurrentReplicas(nullIfZero((int) countPods(
-                        pod -> !control.isDeleted(pod) && revision(pod).equals(currentRevision))))
+                        pod -> !control.isDeleted(pod) && revisionOf(pod).equals(currentRevision))))
                 .withUpdatedReplicas(nullIfZero((int) updated))
                 .withCurrentRevision(currentRevision)
                 .withUpdateRevision(updateRevision())
-                .withCollisionCount(revisions.collisions())
+                .withCollisionCount(revisions.collisionCount())
                 .build();
         if (!status.equals(set.getStatus())) {
             control.replaceStatus(new StatefulSetBuilder(set).withStatus(status).build());
         }
         TreeSet<String> used = new TreeSet<>();
         used.add(currentRevision);
-        pods.values().forEach(pod -> used.add(revision(pod)));
-        history.cleanUp(revisions, used, Objects.requireNonNullElse(spec.getRevisionHistoryLimit(), 10));
+        pods.values().forEach(pod -> used.add(revisionOf(pod)));
+        history.truncateHistory(revisions, used, Objects.requireNonNullElse(spec.getRevisionHistoryLimit(), 10));
     }
 
     private long countPods(Predicate<Pod> condition) {

@@ -52,7 +52,7 @@ class DaemonSetControllerTest {
     }
 
     /** @param bound whether pods need no scheduler, and so terminate gracefully */
-    private HasMetadata create(String rollingUpdate, boolean bound) {
+    private HasMetadata createDaemonSet(String rollingUpdate, boolean bound) {
         return cluster.create("""
                 apiVersion: apps/v1
                 kind: DaemonSet
@@ -68,7 +68,7 @@ class DaemonSetControllerTest {
 
     private Pod startAndUpdate(String rollingUpdate) {
         createNode();
-        HasMetadata set = create(rollingUpdate, true);
+        HasMetadata set = createDaemonSet(rollingUpdate, true);
         cluster.start(new DaemonSetController());
         Pod old = cluster.awaitActivePods(1).getFirst();
         cluster.markReady(old);
@@ -119,7 +119,7 @@ class DaemonSetControllerTest {
     void backsOffWhenPodsKeepFailingOnANode(String rollingUpdate) {
         OperatorClock clock = new OperatorClock(Clock.fixed(Instant.now(), ZoneOffset.UTC));
         createNode();
-        create(rollingUpdate, true);
+        createDaemonSet(rollingUpdate, true);
         cluster.start(clock, new DaemonSetController());
         cluster.markExited(cluster.awaitActivePods(1).getFirst(), 1);
         Pod second = cluster.awaitActivePods(1).getFirst();
@@ -138,7 +138,7 @@ class DaemonSetControllerTest {
     @Test
     void deletesAPodThatWaitsForADeletedNode() {
         HasMetadata created = createNode();
-        create("", false);
+        createDaemonSet("", false);
         cluster.start(new DaemonSetController());
         cluster.awaitActivePods(1);
 
@@ -149,7 +149,7 @@ class DaemonSetControllerTest {
     @Test
     void aRevisionHasTheHashLabelOfItsPods() {
         createNode();
-        create("", true);
+        createDaemonSet("", true);
         cluster.start(new DaemonSetController());
 
         String hash = DaemonPod.revision(cluster.awaitActivePods(1).getFirst());
@@ -164,9 +164,9 @@ class DaemonSetControllerTest {
         "an earlier release, controller.kubernetes.io/hash, abc",
         "an earlier release after kube-controller-manager, controller-revision-hash, ''"
     })
-    void keepsExistingPods(String predecessor, String revisionLabel, String podHash) {
+    void keepsPodsCreatedByAPreviousControllerManager(String predecessor, String revisionLabel, String podHash) {
         createNode();
-        DaemonSet set = (DaemonSet) create("", true);
+        DaemonSet set = (DaemonSet) createDaemonSet("", true);
         cluster.create("""
                 {apiVersion: apps/v1, kind: ControllerRevision, metadata: {name: agent-abc, labels: {app: agent, %s: abc}},
                  revision: 1, data: {spec: {template: %s}}}
@@ -194,7 +194,7 @@ class DaemonSetControllerTest {
     @Test
     void createsNoRevisionWhileItIsBeingDeleted() {
         createNode();
-        HasMetadata set = create("", true);
+        HasMetadata set = createDaemonSet("", true);
         cluster.client()
                 .resource(set)
                 .withPropagationPolicy(DeletionPropagation.FOREGROUND)

@@ -75,21 +75,21 @@ class RolloutTest {
     private static void simulateRollout(Rollout rollout, Random random) {
         ReplicaSetSize old = replicaSet("old", 10, 10);
         ReplicaSetSize current = replicaSet("new", 0, 0);
-        for (int step = 0; current.available() < 10 || old.size() > 0; step++) {
+        for (int step = 0; current.availableReplicas() < 10 || old.size() > 0; step++) {
             assertThat(step).as("steps of " + rollout).isLessThan(500);
             int grown = rollout.scaledUpSize(current, List.of(old));
             if (grown != current.size()) {
-                current = replicaSet("new", grown, current.available());
+                current = replicaSet("new", grown, current.availableReplicas());
             } else {
                 int left = rollout.scaledDownSizes(current, List.of(old)).getOrDefault("old", old.size());
-                old = replicaSet("old", left, Math.min(left, old.available()));
+                old = replicaSet("old", left, Math.min(left, old.availableReplicas()));
             }
             assertThat(current.size() + old.size()).as("pods of " + rollout).isLessThanOrEqualTo(10 + rollout.surge());
-            assertThat(current.available() + old.available())
+            assertThat(current.availableReplicas() + old.availableReplicas())
                     .as("available pods of " + rollout)
                     .isGreaterThanOrEqualTo(10 - rollout.unavailable());
-            if (current.available() < current.size() && random.nextInt(3) == 0) {
-                current = replicaSet("new", current.size(), current.available() + 1);
+            if (current.availableReplicas() < current.size() && random.nextInt(3) == 0) {
+                current = replicaSet("new", current.size(), current.availableReplicas() + 1);
             }
         }
     }

@@ -37,7 +37,7 @@ class StatefulSetControllerTest {
             persistentVolumeClaimRetentionPolicy: {whenScaled: Delete}, volumeClaimTemplates: [{metadata: {name: data},
               spec: {accessModes: [ReadWriteOnce], resources: {requests: {storage: 1Gi}}}}]""";
 
-    private HasMetadata create(String spec) {
+    private HasMetadata createStatefulSet(String spec) {
         return cluster.create("""
                 {apiVersion: apps/v1, kind: StatefulSet, metadata: {name: db}, spec: {%s, selector: {matchLabels: {app: db}},
                  template: {metadata: {labels: {app: db}}, spec: {nodeName: node, containers: [{name: app, image: one}]}}}}
@@ -57,7 +57,7 @@ class StatefulSetControllerTest {
     @Test
     void createsNoRevisionWhileItIsBeingDeleted() {
         cluster.client()
-                .resource(create("replicas: 1"))
+                .resource(createStatefulSet("replicas: 1"))
                 .withPropagationPolicy(DeletionPropagation.FOREGROUND)
                 .delete();
 
@@ -69,7 +69,7 @@ class StatefulSetControllerTest {
 
     @Test
     void scaleDownOfAnUnreadyPodWaitsForLowerOrdinals() {
-        HasMetadata set = create("replicas: 3");
+        HasMetadata set = createStatefulSet("replicas: 3");
         startReadyPods(3);
         List<Pod> pods = cluster.activePods();
         cluster.patchStatus(pods.get(1), "Running", "False", "");
@@ -90,7 +90,7 @@ class StatefulSetControllerTest {
 
     @Test
     void aTerminatingPodCountsAsAvailableWhileItIsReady() {
-        HasMetadata set = create("replicas: 1");
+        HasMetadata set = createStatefulSet("replicas: 1");
         startReadyPods(1);
 
         cluster.patch(set, "{spec: {replicas: 0}}");
@@ -104,7 +104,7 @@ class StatefulSetControllerTest {
 
     @Test
     void restoresTheIdentityLabelsOfAPod() {
-        create("replicas: 1");
+        createStatefulSet("replicas: 1");
         startReadyPods(1);
         Pod pod = cluster.getSingle(Pod.class);
 
@@ -121,7 +121,7 @@ class StatefulSetControllerTest {
     void createsAPodOnceItsNameIsFree() {
         Pod other = (Pod) cluster.create(
                 "{apiVersion: v1, kind: Pod, metadata: {name: db-0}, spec: {containers: [{name: app, image: other}]}}");
-        create("replicas: 1");
+        createStatefulSet("replicas: 1");
         cluster.start(new StatefulSetController());
         cluster.eventually(() -> assertThat(
                         cluster.getSingle(StatefulSet.class).getStatus().getObservedGeneration())
@@ -136,7 +136,7 @@ class StatefulSetControllerTest {
 
     @Test
     void aCondemnedPodOwnsItsPvcOnlyWhenNextToBeDeleted() {
-        HasMetadata set = create("replicas: 1, " + SPEC_WITH_PVCS);
+        HasMetadata set = createStatefulSet("replicas: 1, " + SPEC_WITH_PVCS);
         startReadyPods(1);
 
         cluster.patch(set, "{spec: {ordinals: {start: 1}}}");
@@ -158,8 +158,8 @@ class StatefulSetControllerTest {
     }
 
     @Test
-    void aNewPodWaitsUntilThePvcOfAScaledDownOneIsDeleted() {
-        HasMetadata set = create("replicas: 1, " + SPEC_WITH_PVCS);
+    void scaleUpWaitsForThePreviousPvcToBeDeleted() {
+        HasMetadata set = createStatefulSet("replicas: 1, " + SPEC_WITH_PVCS);
         startReadyPods(1);
         cluster.patch(set, "{spec: {replicas: 0}}");
         cluster.eventually(() -> assertThat(cluster.activePods()).isEmpty());

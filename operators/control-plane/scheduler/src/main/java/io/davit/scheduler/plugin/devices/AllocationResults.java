@@ -29,17 +29,18 @@ record AllocationResults(
         DeviceAllocationState allocationState,
         String node) {
 
-    AllocationResult result() {
+    AllocationResult build() {
         return new AllocationResultBuilder()
                 .withNewDevices()
-                .withResults(choices.stream().map(AllocationResults::result).toList())
+                .withResults(
+                        choices.stream().map(AllocationResults::toDeviceResult).toList())
                 .withConfig(configuration())
                 .endDevices()
                 .withNodeSelector(nodeSelector())
                 .build();
     }
 
-    private static DeviceRequestAllocationResult result(DeviceAllocator.DeviceChoice choice) {
+    private static DeviceRequestAllocationResult toDeviceResult(DeviceAllocator.DeviceChoice choice) {
         CandidateDevice.Id id = choice.device().id();
         return new DeviceRequestAllocationResultBuilder()
                 .withRequest(choice.subRequest().name())
@@ -90,7 +91,7 @@ record AllocationResults(
             boolean bindsToNode = Boolean.TRUE.equals(choice.device().device().getBindsToNode());
             String name = bindsToNode ? node : choice.device().nodeName();
             if (name != null) {
-                return selector(new NodeSelectorTermBuilder()
+                return toNodeSelector(new NodeSelectorTermBuilder()
                         .addToMatchFields(new NodeSelectorRequirement("metadata.name", "In", List.of(name)))
                         .build());
             }
@@ -99,10 +100,10 @@ record AllocationResults(
                 all = mergeTerms(all, nodes.getNodeSelectorTerms().getFirst());
             }
         }
-        return all.getMatchExpressions().isEmpty() && all.getMatchFields().isEmpty() ? null : selector(all);
+        return all.getMatchExpressions().isEmpty() && all.getMatchFields().isEmpty() ? null : toNodeSelector(all);
     }
 
-    private static NodeSelector selector(NodeSelectorTerm term) {
+    private static NodeSelector toNodeSelector(NodeSelectorTerm term) {
         return new NodeSelectorBuilder().withNodeSelectorTerms(term).build();
     }
 

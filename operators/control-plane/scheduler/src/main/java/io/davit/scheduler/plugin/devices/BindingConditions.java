@@ -45,14 +45,14 @@ public final class BindingConditions {
 
     /** Returns whether the claim's devices are prepared for a single pod. */
     static boolean isPreparedForSinglePod(ResourceClaim claim) {
-        return results(claim).stream()
+        return allocationResults(claim).stream()
                         .anyMatch(result -> !result.getBindingConditions().isEmpty())
                 && claim.getStatus().getReservedFor().size() == 1;
     }
 
     private static boolean isSatisfied(ResourceClaim claim) {
         boolean done = true;
-        for (DeviceRequestAllocationResult result : results(claim)) {
+        for (DeviceRequestAllocationResult result : allocationResults(claim)) {
             List<Condition> conditions = reportedConditions(claim, result);
             for (Condition each : conditions) {
                 if (result.getBindingFailureConditions().contains(each.getType()) && isTrue(each)) {
@@ -71,7 +71,7 @@ public final class BindingConditions {
         return "True".equals(condition.getStatus());
     }
 
-    private static List<DeviceRequestAllocationResult> results(ResourceClaim claim) {
+    private static List<DeviceRequestAllocationResult> allocationResults(ResourceClaim claim) {
         return PodResourceClaims.isAllocated(claim)
                 ? claim.getStatus().getAllocation().getDevices().getResults()
                 : List.of();

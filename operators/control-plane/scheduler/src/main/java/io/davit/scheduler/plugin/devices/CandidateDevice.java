@@ -65,14 +65,14 @@ record CandidateDevice(Id id, Device device, ResourceSliceSpec slice) {
         if (attribute == null && name.startsWith(id.driver() + "/")) {
             attribute = attributes.get(name.substring(id.driver().length() + 1));
         }
-        return attribute == null ? null : value(attribute);
+        return attribute == null ? null : attributeValue(attribute);
     }
 
-    DeviceFacts facts() {
+    DeviceFacts toDeviceFacts() {
         Map<String, Object> attributes = new HashMap<>();
         if (device.getAttributes() != null) {
             device.getAttributes().forEach((name, attribute) -> {
-                Object value = value(attribute);
+                Object value = attributeValue(attribute);
                 if (value != null) {
                     attributes.put(name, value);
                 }
@@ -80,17 +80,17 @@ record CandidateDevice(Id id, Device device, ResourceSliceSpec slice) {
         }
         Map<String, String> capacity = new HashMap<>();
         if (device.getCapacity() != null) {
-            device.getCapacity().forEach((name, each) -> capacity.put(name, text(each.getValue())));
+            device.getCapacity().forEach((name, each) -> capacity.put(name, formatQuantity(each.getValue())));
         }
         return new DeviceFacts(
                 id.driver(), Boolean.TRUE.equals(device.getAllowMultipleAllocations()), attributes, capacity);
     }
 
-    private static String text(@Nullable Quantity quantity) {
+    private static String formatQuantity(@Nullable Quantity quantity) {
         return quantity == null ? "0" : quantity.toString();
     }
 
-    private static @Nullable Object value(DeviceAttribute attribute) {
+    private static @Nullable Object attributeValue(DeviceAttribute attribute) {
         if (attribute.getVersion() != null) {
             return new DeviceFacts.Version(attribute.getVersion());
         }

@@ -53,7 +53,7 @@ public final class ClaimAssumeCache implements ObjectLister<ResourceClaim> {
     }
 
     /** Returns the claims assumed for the pod. */
-    public List<ResourceClaim> of(String pod) {
+    public List<ResourceClaim> assumedClaimsOf(String pod) {
         return assumptions.isEmpty()
                 ? List.of()
                 : assumptions.values().stream()

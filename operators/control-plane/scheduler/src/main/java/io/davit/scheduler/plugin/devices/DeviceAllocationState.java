@@ -17,7 +17,7 @@ import java.util.Set;
  */
 record DeviceAllocationState(
         DeviceInventory inventory,
-        Set<CandidateDevice.Id> allocated,
+        Set<CandidateDevice.Id> allocatedDevices,
         SharedCounters counters,
         ObjectLister<DeviceClass> classes) {
 

@@ -43,8 +43,8 @@ final class DeviceAllocator {
     private final SharedCounters counters;
     private final Map<RequestAlternative, List<CandidateDevice>> matchCache = new HashMap<>();
     private final Map<CandidateDevice, Value> celValues = new IdentityHashMap<>();
-    private final List<DeviceChoice> selected = new ArrayList<>();
-    private int steps;
+    private final List<DeviceChoice> selectedDevices = new ArrayList<>();
+    private int stepCount;
 
     /**
      * @param claimIndex the index of the claim that gets the device
@@ -55,13 +55,13 @@ final class DeviceAllocator {
         this.claims = claims;
         this.node = node;
         this.state = state;
-        this.devices = state.inventory().of(node);
+        this.devices = state.inventory().devicesFor(node);
         this.counters = state.counters().copy();
     }
 
     /** Returns the allocated devices, or empty if the node cannot satisfy the claims. */
     Optional<List<DeviceChoice>> allocate() {
-        return allocateRequest(0, 0) ? Optional.of(List.copyOf(selected)) : Optional.empty();
+        return allocateRequest(0, 0) ? Optional.of(List.copyOf(selectedDevices)) : Optional.empty();
     }
 
     private boolean allocateRequest(int claim, int request) {
@@ -87,7 +87,9 @@ final class DeviceAllocator {
     }
 
     private long allocatedCount(int claim) {
-        return selected.stream().filter(each -> each.claimIndex() == claim).count();
+        return selectedDevices.stream()
+                .filter(each -> each.claimIndex() == claim)
+                .count();
     }
 
     private boolean chooseDevices(
@@ -100,16 +102,16 @@ final class DeviceAllocator {
         if (count == 0) {
             return allocateRequest(claim, request + 1);
         }
-        for (int i = from; i + count <= candidates.size() && steps++ < MAX_STEPS; i++) {
+        for (int i = from; i + count <= candidates.size() && stepCount++ < MAX_STEPS; i++) {
             DeviceChoice choice = new DeviceChoice(claim, alternative, candidates.get(i));
             if (isFree(choice)
                     && isAllowed(choice)
                     && (alternative.adminAccess() || counters.tryConsume(choice.device()))) {
-                selected.add(choice);
+                selectedDevices.add(choice);
                 if (chooseDevices(claim, request, alternative, count - 1, candidates, i + 1)) {
                     return true;
                 }
-                selected.removeLast();
+                selectedDevices.removeLast();
                 if (!alternative.adminAccess()) {
                     counters.release(choice.device());
                 }
@@ -119,12 +121,12 @@ final class DeviceAllocator {
     }
 
     private boolean isFree(DeviceChoice choice) {
-        boolean allocatedHere = selected.stream()
+        boolean allocatedHere = selectedDevices.stream()
                 .filter(other -> other.device().id().equals(choice.device().id()))
                 .anyMatch(other -> !choice.subRequest().adminAccess() || other.claimIndex() == choice.claimIndex());
         return !allocatedHere
                 && (choice.subRequest().adminAccess()
-                        || !state.allocated().contains(choice.device().id()));
+                        || !state.allocatedDevices().contains(choice.device().id()));
     }
 
     /** Returns whether the device satisfies the claim's constraints, given the devices already chosen. */
@@ -141,7 +143,7 @@ final class DeviceAllocator {
         String name = same ? constraint.getMatchAttribute() : constraint.getDistinctAttribute();
         Object value = choice.device().attribute(name);
         return value != null
-                && selected.stream()
+                && selectedDevices.stream()
                         .filter(other -> other.claimIndex() == choice.claimIndex()
                                 && other.subRequest().isListedIn(constraint.getRequests()))
                         .allMatch(other -> value.equals(other.device().attribute(name)) == same);
@@ -160,7 +162,7 @@ final class DeviceAllocator {
                 .filter(device -> hasCapacity(device, alternative) && toleratesTaints(device, alternative))
                 .filter(device -> {
                     Value value = celValues.computeIfAbsent(
-                            device, each -> each.facts().value());
+                            device, each -> each.toDeviceFacts().value());
                     return DeviceSelectorEvaluator.matchesAll(
                                     type.getSpec().getSelectors(),
                                     device,

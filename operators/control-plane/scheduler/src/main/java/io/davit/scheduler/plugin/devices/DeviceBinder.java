@@ -34,9 +34,9 @@ public final class DeviceBinder {
     }
 
     /** Writes the claims. Returns false if one was modified concurrently or deleted. */
-    public boolean write(List<ResourceClaim> assumed) {
+    public boolean bindClaims(List<ResourceClaim> assumed) {
         try {
-            assumed.forEach(this::write);
+            assumed.forEach(this::bindClaim);
             return true;
         } catch (KubernetesClientException e) {
             if (e.getCode() == 404 || e.getCode() == 409) {
@@ -46,7 +46,7 @@ public final class DeviceBinder {
         }
     }
 
-    private void write(ResourceClaim claim) {
+    private void bindClaim(ResourceClaim claim) {
         ObjectMeta meta = claim.getMetadata();
         if (!meta.getFinalizers().contains(FINALIZER)) {
             ObjectNode patch = JsonNodeFactory.instance.objectNode();

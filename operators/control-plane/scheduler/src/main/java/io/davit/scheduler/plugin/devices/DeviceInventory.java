@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
 final class DeviceInventory {
 
     /** Node-local devices, by node name. */
-    private final Map<String, List<CandidateDevice>> nodeLocal = new HashMap<>();
+    private final Map<String, List<CandidateDevice>> nodeLocalDevices = new HashMap<>();
 
     private final List<CandidateDevice> multiNodeDevices = new ArrayList<>();
 
@@ -79,7 +79,7 @@ final class DeviceInventory {
                     incompleteNodes.add(node == null ? "" : node);
                 } else {
                     devicesById.put(candidate.id(), candidate);
-                    (node == null ? multiNodeDevices : nodeLocal.computeIfAbsent(node, any -> new ArrayList<>()))
+                    (node == null ? multiNodeDevices : nodeLocalDevices.computeIfAbsent(node, any -> new ArrayList<>()))
                             .add(candidate);
                 }
             }
@@ -87,8 +87,8 @@ final class DeviceInventory {
     }
 
     /** Returns the devices that a node can access: local devices first, then shared ones. */
-    List<CandidateDevice> of(NodeInfo node) {
-        List<CandidateDevice> devices = new ArrayList<>(nodeLocal.getOrDefault(node.name(), List.of()));
+    List<CandidateDevice> devicesFor(NodeInfo node) {
+        List<CandidateDevice> devices = new ArrayList<>(nodeLocalDevices.getOrDefault(node.name(), List.of()));
         for (CandidateDevice each : multiNodeDevices) {
             if (each.isOnAllNodes() || isSelected(node, each.nodeSelector())) {
                 devices.add(each);

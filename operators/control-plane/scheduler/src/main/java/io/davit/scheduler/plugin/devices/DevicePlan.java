@@ -15,7 +15,7 @@ public final class DevicePlan {
     private DevicePlan() {}
 
     /** Returns the claims that change, allocated and reserved for the pod. */
-    public static List<ResourceClaim> of(PodInfo pod, NodeInfo node, ClusterSnapshot cluster) {
+    public static List<ResourceClaim> allocateAndReserve(PodInfo pod, NodeInfo node, ClusterSnapshot cluster) {
         PodResourceClaims claims =
                 PodResourceClaims.of(pod.pod(), cluster.listers().resourceClaims());
         if (claims.all().isEmpty()) {
@@ -33,7 +33,7 @@ public final class DevicePlan {
                         .filter(each -> each.claimIndex() == number)
                         .toList();
                 changed.add(withReservation(
-                        pod, claim, new AllocationResults(claim, claimChoices, state, node.name()).result()));
+                        pod, claim, new AllocationResults(claim, claimChoices, state, node.name()).build()));
             } else if (!PodResourceClaims.isReservedFor(pod.pod(), claim)) {
                 changed.add(withReservation(pod, claim, claim.getStatus().getAllocation()));
             }

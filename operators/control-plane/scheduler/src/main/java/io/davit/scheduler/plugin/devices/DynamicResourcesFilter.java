@@ -26,7 +26,7 @@ public final class DynamicResourcesFilter {
 
     private DynamicResourcesFilter() {}
 
-    public static Check of(PodInfo pod, ClusterSnapshot cluster) {
+    public static Check prepare(PodInfo pod, ClusterSnapshot cluster) {
         PodResourceClaims claims =
                 PodResourceClaims.of(pod.pod(), cluster.listers().resourceClaims());
         if (!claims.pendingReason().isEmpty()) {
@@ -44,12 +44,13 @@ public final class DynamicResourcesFilter {
                 .flatMap(claim -> claim.getSpec().getDevices().getRequests().stream())
                 .flatMap(request -> missingClass(request, state).stream())
                 .findFirst();
-        return problem.isPresent() ? new Rejection(problem.get()) : node -> reasons(node, claims, open, state);
+        return problem.isPresent() ? new Rejection(problem.get()) : node -> rejectionReasons(node, claims, open, state);
     }
 
-    private static List<Reason> reasons(
-            NodeInfo node, PodResourceClaims claims, List<ResourceClaim> open, DeviceAllocationState state) {
-        if (!open.isEmpty() && new DeviceAllocator(open, node, state).allocate().isEmpty()) {
+    private static List<Reason> rejectionReasons(
+            NodeInfo node, PodResourceClaims claims, List<ResourceClaim> unallocated, DeviceAllocationState state) {
+        if (!unallocated.isEmpty()
+                && new DeviceAllocator(unallocated, node, state).allocate().isEmpty()) {
             return Reason.unresolvable("cannot allocate all claims");
         }
         return claims.all().stream().allMatch(claim -> isAvailable(claim, node))

@@ -47,11 +47,11 @@ record RequestAlternative(
                 name,
                 request.getDeviceClassName(),
                 request.getSelectors(),
-                isAll(request.getAllocationMode()),
-                count(request.getCount()),
+                isAllMode(request.getAllocationMode()),
+                countOrDefault(request.getCount()),
                 Boolean.TRUE.equals(request.getAdminAccess()),
                 request.getTolerations(),
-                capacity(request.getCapacity()));
+                capacityRequests(request.getCapacity()));
     }
 
     private static RequestAlternative of(String name, DeviceSubRequest request) {
@@ -60,22 +60,22 @@ record RequestAlternative(
                 name + "/" + request.getName(),
                 request.getDeviceClassName(),
                 request.getSelectors(),
-                isAll(request.getAllocationMode()),
-                count(request.getCount()),
+                isAllMode(request.getAllocationMode()),
+                countOrDefault(request.getCount()),
                 false,
                 request.getTolerations(),
-                capacity(request.getCapacity()));
+                capacityRequests(request.getCapacity()));
     }
 
-    private static boolean isAll(@Nullable String mode) {
+    private static boolean isAllMode(@Nullable String mode) {
         return "All".equals(mode);
     }
 
-    private static long count(@Nullable Long count) {
+    private static long countOrDefault(@Nullable Long count) {
         return Objects.requireNonNullElse(count, 1L);
     }
 
-    private static Map<String, Quantity> capacity(@Nullable CapacityRequirements required) {
+    private static Map<String, Quantity> capacityRequests(@Nullable CapacityRequirements required) {
         return required == null || required.getRequests() == null ? Map.of() : required.getRequests();
     }
 

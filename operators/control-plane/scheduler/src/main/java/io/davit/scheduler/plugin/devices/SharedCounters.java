@@ -42,7 +42,7 @@ final class SharedCounters {
         }
         adjust(device, BigDecimal.ONE.negate());
         boolean available = device.device().getConsumesCounters().stream()
-                .flatMap(each -> each.getCounters().keySet().stream().map(counter -> name(device, each, counter)))
+                .flatMap(each -> each.getCounters().keySet().stream().map(counter -> counterId(device, each, counter)))
                 .allMatch(name -> remaining.getOrDefault(name, BigDecimal.ZERO).signum() >= 0);
         if (!available) {
             release(device);
@@ -58,13 +58,13 @@ final class SharedCounters {
         for (DeviceCounterConsumption each : device.device().getConsumesCounters()) {
             each.getCounters()
                     .forEach((counter, amount) -> remaining.merge(
-                            name(device, each, counter),
+                            counterId(device, each, counter),
                             amount.getValue().getNumericalAmount().multiply(sign),
                             BigDecimal::add));
         }
     }
 
-    private static CounterId name(CandidateDevice device, DeviceCounterConsumption consumption, String counter) {
+    private static CounterId counterId(CandidateDevice device, DeviceCounterConsumption consumption, String counter) {
         return new CounterId(device.id().driver(), device.id().pool(), consumption.getCounterSet(), counter);
     }
 }

@@ -20,7 +20,7 @@ public final class DeclaredFeatures {
 
     private DeclaredFeatures() {}
 
-    public static Check of(PodInfo pod) {
+    public static Check prepareFilter(PodInfo pod) {
         List<String> required = requiredBy(pod.pod().getSpec());
         if (required.isEmpty()) {
             return FilterPlugin.ANY_NODE;

@@ -108,7 +108,7 @@ public final class NodeFilters {
             boolean tooManyPods = node.isFull();
             boolean insufficient = false;
             for (int i = 0; i < resources.length; i++) {
-                insufficient |= amounts[i] > node.free(resources[i]);
+                insufficient |= amounts[i] > node.freeAmount(resources[i]);
             }
             return tooManyPods || insufficient ? insufficientResources(node, requests, tooManyPods) : List.of();
         };
@@ -125,7 +125,7 @@ public final class NodeFilters {
             reasons.add(new Reason("Too many pods", true));
         }
         requests.forEach((resource, amount) -> {
-            if (amount > node.free(resource)) {
+            if (amount > node.freeAmount(resource)) {
                 reasons.add(new Reason(insufficientMessage(resource), amount <= node.allocatable(resource)));
             }
         });

@@ -19,7 +19,7 @@ public final class InterPodAffinityFilter {
 
     private InterPodAffinityFilter() {}
 
-    public static Check of(PodInfo pod, ClusterSnapshot cluster) {
+    public static Check prepare(PodInfo pod, ClusterSnapshot cluster) {
         List<PodAffinityTerm> affinity = pod.terms().affinity();
         List<PodAffinityTerm> antiAffinity = pod.terms().antiAffinity();
         List<String> affinityKeys = topologyKeys(affinity);

@@ -108,7 +108,7 @@ public final class TopologyScores {
         if (wishes.weights.isEmpty()) {
             return new long[nodes.size()];
         }
-        long[] sums = ScorePlugin.scoreEach(nodes, wishes::of);
+        long[] sums = ScorePlugin.scoreEach(nodes, wishes::scoreOf);
         LongSummaryStatistics all = Arrays.stream(sums).summaryStatistics();
         long range = all.getMax() - all.getMin();
         return Arrays.stream(sums)
@@ -140,7 +140,7 @@ public final class TopologyScores {
             }
         }
 
-        long of(NodeInfo node) {
+        long scoreOf(NodeInfo node) {
             long sum = 0;
             for (Map.Entry<String, Map<String, Long>> key : weights.entrySet()) {
                 String value = node.label(key.getKey());

@@ -69,7 +69,7 @@ public final class TopologySpreadFilter {
         }
     }
 
-    public static Check of(PodInfo pod, ClusterSnapshot cluster) {
+    public static Check prepare(PodInfo pod, ClusterSnapshot cluster) {
         List<TopologySpreadConstraint> constraints = constraints(pod, "DoNotSchedule");
         if (constraints.isEmpty()) {
             return FilterPlugin.ANY_NODE;

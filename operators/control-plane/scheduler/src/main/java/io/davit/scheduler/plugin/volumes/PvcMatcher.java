@@ -40,11 +40,11 @@ final class PvcMatcher {
     static boolean isAvailableFor(PersistentVolume volume, PersistentVolumeClaim claim) {
         return volume.getSpec().getClaimRef() == null
                 && volume.getMetadata().getDeletionTimestamp() == null
-                && size(volume.getSpec().getCapacity()).compareTo(size(claim)) >= 0
+                && storageSize(volume.getSpec().getCapacity()).compareTo(storageSize(claim)) >= 0
                 && nullToEmpty(claim.getSpec().getStorageClassName())
                         .equals(nullToEmpty(volume.getSpec().getStorageClassName()))
-                && isBlock(claim.getSpec().getVolumeMode())
-                        == isBlock(volume.getSpec().getVolumeMode())
+                && isBlockMode(claim.getSpec().getVolumeMode())
+                        == isBlockMode(volume.getSpec().getVolumeMode())
                 && volume.getSpec().getAccessModes().containsAll(claim.getSpec().getAccessModes())
                 && (claim.getSpec().getSelector() == null
                         || LabelSelectors.matches(
@@ -52,19 +52,19 @@ final class PvcMatcher {
                                 volume.getMetadata().getLabels()));
     }
 
-    static BigDecimal size(PersistentVolumeClaim claim) {
-        return size(
+    static BigDecimal storageSize(PersistentVolumeClaim claim) {
+        return storageSize(
                 claim.getSpec().getResources() == null
                         ? null
                         : claim.getSpec().getResources().getRequests());
     }
 
-    static BigDecimal size(@Nullable Map<String, Quantity> amounts) {
+    static BigDecimal storageSize(@Nullable Map<String, Quantity> amounts) {
         Quantity size = amounts == null ? null : amounts.get("storage");
         return size == null ? BigDecimal.ZERO : size.getNumericalAmount();
     }
 
-    private static boolean isBlock(@Nullable String mode) {
+    private static boolean isBlockMode(@Nullable String mode) {
         return "Block".equals(mode);
     }
 

@@ -23,7 +23,7 @@ public final class VolumeBinder {
 
     public void requestBinding(VolumePlan plan, String node) {
         plan.matches().forEach(match -> reserve(match.claim(), match.volume()));
-        plan.toProvision().stream()
+        plan.claimsToProvision().stream()
                 .filter(claim -> PvcMatcher.annotation(claim, PvcMatcher.SELECTED_NODE) == null)
                 .forEach(claim -> setSelectedNode(claim, node));
     }
@@ -51,9 +51,9 @@ public final class VolumeBinder {
     }
 
     /** Returns a patch that fails if the object has changed since the decision. */
-    private static ObjectNode conditionalPatch(ObjectMeta of) {
+    private static ObjectNode conditionalPatch(ObjectMeta object) {
         ObjectNode patch = JsonNodeFactory.instance.objectNode();
-        patch.putObject("metadata").put("resourceVersion", of.getResourceVersion());
+        patch.putObject("metadata").put("resourceVersion", object.getResourceVersion());
         return patch;
     }
 }

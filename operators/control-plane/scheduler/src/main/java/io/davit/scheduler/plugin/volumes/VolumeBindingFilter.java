@@ -22,7 +22,7 @@ public final class VolumeBindingFilter {
 
     private VolumeBindingFilter() {}
 
-    public static Check of(PodInfo pod, ClusterSnapshot cluster) {
+    public static Check prepare(PodInfo pod, ClusterSnapshot cluster) {
         if (pod.claims().isEmpty()) {
             return FilterPlugin.ANY_NODE;
         }
@@ -53,7 +53,7 @@ public final class VolumeBindingFilter {
                     Reason.unresolvable("node(s) unavailable due to one or more pvc(s) bound to non-existent pv(s)");
         }
         List<PersistentVolumeClaim> delayed = delayedBindingClaims(pod, cluster);
-        List<PersistentVolume> candidates = VolumePlan.candidates(delayed, cluster);
+        List<PersistentVolume> candidates = VolumePlan.candidateVolumes(delayed, cluster);
         return node -> {
             List<Reason> reasons = new ArrayList<>();
             if (!volumes.stream().allMatch(volume -> VolumePlan.isReachable(volume, node))) {

@@ -39,7 +39,7 @@ public final class VolumeFilters {
 
     /** Checks for disks that a node can mount only once, and for {@code ReadWriteOncePod} PVCs. */
     public static Check volumeRestrictions(PodInfo pod, ClusterSnapshot cluster) {
-        List<Volume> disks = disks(pod);
+        List<Volume> disks = inTreeDiskVolumes(pod);
         Set<String> exclusive = pod.claims().stream()
                 .map(PvcReference::name)
                 .filter(name -> cluster.pvc(pod, name)
@@ -57,7 +57,7 @@ public final class VolumeFilters {
         return node -> {
             if (!disks.isEmpty()
                     && node.pods().stream()
-                            .flatMap(other -> disks(other).stream())
+                            .flatMap(other -> inTreeDiskVolumes(other).stream())
                             .anyMatch(other -> disks.stream().anyMatch(disk -> isVolumeConflict(disk, other)))) {
                 return Reason.resolvableByPreemption("node(s) had no available disk");
             }
@@ -77,7 +77,7 @@ public final class VolumeFilters {
                 .count();
     }
 
-    private static List<Volume> disks(PodInfo pod) {
+    private static List<Volume> inTreeDiskVolumes(PodInfo pod) {
         return pod.pod().getSpec().getVolumes().stream()
                 .filter(volume -> volume.getGcePersistentDisk() != null
                         || volume.getAwsElasticBlockStore() != null
@@ -128,7 +128,7 @@ public final class VolumeFilters {
             return FilterPlugin.ANY_NODE;
         }
         return node -> {
-            Map<String, Integer> limits = nodeVolumeLimits(node, cluster);
+            Map<String, Integer> limits = attachLimitsByDriver(node, cluster);
             if (limits.isEmpty()) {
                 return List.of();
             }
@@ -147,7 +147,7 @@ public final class VolumeFilters {
         };
     }
 
-    private static Map<String, Integer> nodeVolumeLimits(NodeInfo node, ClusterSnapshot cluster) {
+    private static Map<String, Integer> attachLimitsByDriver(NodeInfo node, ClusterSnapshot cluster) {
         Map<String, Integer> limits = new HashMap<>();
         Optional<CSINode> attached = cluster.listers().csiNodes().get(new Key(null, node.name()));
         attached.map(CSINode::getSpec).stream()
@@ -162,10 +162,10 @@ public final class VolumeFilters {
     private static Stream<AttachedVolume> attachedVolumes(PodInfo pod, ClusterSnapshot cluster) {
         return pod.claims().stream()
                 .flatMap(use -> cluster.pvc(pod, use.name()).stream())
-                .flatMap(claim -> attachedVolumes(claim, cluster).stream());
+                .flatMap(claim -> toAttachedVolume(claim, cluster).stream());
     }
 
-    private static Optional<AttachedVolume> attachedVolumes(PersistentVolumeClaim claim, ClusterSnapshot cluster) {
+    private static Optional<AttachedVolume> toAttachedVolume(PersistentVolumeClaim claim, ClusterSnapshot cluster) {
         if (PvcMatcher.isBound(claim)) {
             return cluster.volume(claim.getSpec().getVolumeName())
                     .map(volume -> volume.getSpec().getCsi())

@@ -20,12 +20,12 @@ import java.util.Optional;
  * How a pod's {@code WaitForFirstConsumer} PVCs would be bound on a node.
  *
  * @param matches the PVCs that existing volumes would satisfy
- * @param toProvision the PVCs that need dynamic provisioning
+ * @param claimsToProvision the PVCs that need dynamic provisioning
  * @param problems why the node is not feasible; empty if it is
  * @see <a href="https://kubernetes.io/docs/concepts/storage/storage-classes/#volume-binding-mode">Volume binding
  *     mode</a>
  */
-public record VolumePlan(List<Match> matches, List<PersistentVolumeClaim> toProvision, List<Reason> problems) {
+public record VolumePlan(List<Match> matches, List<PersistentVolumeClaim> claimsToProvision, List<Reason> problems) {
 
     public static final VolumePlan EMPTY = new VolumePlan(List.of(), List.of(), List.of());
 
@@ -37,19 +37,19 @@ public record VolumePlan(List<Match> matches, List<PersistentVolumeClaim> toProv
 
     /** Returns whether all PVCs are bound. */
     public boolean isFullyBound() {
-        return matches.isEmpty() && toProvision.isEmpty();
+        return matches.isEmpty() && claimsToProvision.isEmpty();
     }
 
     record Match(PersistentVolumeClaim claim, PersistentVolume volume) {}
 
     /** Returns the volumes that could satisfy any of the PVCs on any node, smallest first. */
-    public static List<PersistentVolume> candidates(List<PersistentVolumeClaim> claims, ClusterSnapshot cluster) {
+    public static List<PersistentVolume> candidateVolumes(List<PersistentVolumeClaim> claims, ClusterSnapshot cluster) {
         return claims.isEmpty()
                 ? List.of()
                 : cluster.listers().volumes().all().stream()
                         .filter(volume -> claims.stream().anyMatch(claim -> canBind(claim, volume)))
-                        .sorted(Comparator.comparing(
-                                volume -> PvcMatcher.size(volume.getSpec().getCapacity())))
+                        .sorted(Comparator.comparing(volume ->
+                                PvcMatcher.storageSize(volume.getSpec().getCapacity())))
                         .toList();
     }
 
@@ -66,8 +66,9 @@ public record VolumePlan(List<Match> matches, List<PersistentVolumeClaim> toProv
         left.removeIf(volume -> !isReachable(volume, node));
         List<Match> matches = new ArrayList<>();
         List<PersistentVolumeClaim> toProvision = new ArrayList<>();
-        for (PersistentVolumeClaim claim :
-                claims.stream().sorted(Comparator.comparing(PvcMatcher::size)).toList()) {
+        for (PersistentVolumeClaim claim : claims.stream()
+                .sorted(Comparator.comparing(PvcMatcher::storageSize))
+                .toList()) {
             String selected = PvcMatcher.annotation(claim, PvcMatcher.SELECTED_NODE);
             Optional<PersistentVolume> volume = selected == null ? findMatchingVolume(claim, left) : Optional.empty();
             if (volume.isPresent()) {
@@ -133,7 +134,7 @@ public record VolumePlan(List<Match> matches, List<PersistentVolumeClaim> toProv
                         each -> Optional.ofNullable(each.getMaximumVolumeSize())
                                 .or(() -> Optional.ofNullable(each.getCapacity()))
                                 .stream())
-                .anyMatch(size -> size.getNumericalAmount().compareTo(PvcMatcher.size(claim)) >= 0);
+                .anyMatch(size -> size.getNumericalAmount().compareTo(PvcMatcher.storageSize(claim)) >= 0);
     }
 
     private static boolean matches(TopologySelectorTerm term, NodeInfo node) {

@@ -18,7 +18,7 @@ public final class AutoscalingBench {
 
     private static final Duration PERIOD = Duration.ofSeconds(15);
     private static final int PERIODS = 3;
-    private static final long TIMEOUT = Duration.ofMinutes(2).toNanos();
+    private static final long TIMEOUT_NANOS = Duration.ofMinutes(2).toNanos();
 
     private AutoscalingBench() {}
 
@@ -36,13 +36,13 @@ public final class AutoscalingBench {
             long before = usedHeap();
             try (ControlPlane operator =
                     ControlPlane.start(config, List.of(new HpaController(HpaSettings.DEFAULT)), clock)) {
-                await(operator, api, autoscalers);
+                awaitDecisions(operator, api, autoscalers);
                 long lists = api.requestCount("list metrics");
                 double seconds = 0;
                 for (int period = 1; period <= PERIODS; period++) {
                     long startTime = System.nanoTime();
                     clock.advance(PERIOD);
-                    await(operator, api, (long) autoscalers * (period + 1));
+                    awaitDecisions(operator, api, (long) autoscalers * (period + 1));
                     seconds = (System.nanoTime() - startTime) / 1e9;
                     progress.printf(Locale.ROOT, "  %,d autoscalers in %.1f s%n", autoscalers, seconds);
                 }
@@ -57,12 +57,13 @@ public final class AutoscalingBench {
         }
     }
 
-    private static void await(ControlPlane operator, StubApiServer api, long decided) throws InterruptedException {
+    private static void awaitDecisions(ControlPlane operator, StubApiServer api, long decisionCount)
+            throws InterruptedException {
         long startTime = System.nanoTime();
-        while (api.requestCount("get scale") < decided || !operator.isIdle()) {
-            if (System.nanoTime() - startTime > TIMEOUT) {
+        while (api.requestCount("get scale") < decisionCount || !operator.isIdle()) {
+            if (System.nanoTime() - startTime > TIMEOUT_NANOS) {
                 throw new IllegalStateException("only %d of %d decisions were made in two minutes"
-                        .formatted(api.requestCount("get scale"), decided));
+                        .formatted(api.requestCount("get scale"), decisionCount));
             }
             Thread.sleep(20);
         }

@@ -23,20 +23,21 @@ import java.util.stream.IntStream;
  */
 final class StubApiServer implements AutoCloseable {
 
-    private static final int PODS = 3;
+    private static final int PODS_PER_AUTOSCALER = 3;
     private static final int NAMESPACES = 100;
 
     private final HttpServer server;
     private final ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
     private final Map<String, AtomicLong> requestCounts = new ConcurrentHashMap<>();
     private final Map<String, byte[]> lists;
-    private final int count;
+    private final int autoscalerCount;
 
-    StubApiServer(int count) throws IOException {
-        this.count = count;
+    StubApiServer(int autoscalerCount) throws IOException {
+        this.autoscalerCount = autoscalerCount;
         this.lists = Map.of(
-                "horizontalpodautoscalers", list("autoscaling/v2", "HorizontalPodAutoscalerList", 1, this::autoscaler),
-                "pods", list("v1", "PodList", PODS, this::pod));
+                "horizontalpodautoscalers",
+                        listJson("autoscaling/v2", "HorizontalPodAutoscalerList", 1, this::autoscalerJson),
+                "pods", listJson("v1", "PodList", PODS_PER_AUTOSCALER, this::podJson));
         this.server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
         server.setExecutor(threads);
         server.createContext("/", this::handle);
@@ -52,8 +53,8 @@ final class StubApiServer implements AutoCloseable {
         return requestCounts.getOrDefault(description, new AtomicLong()).get();
     }
 
-    private byte[] list(String version, String kind, int each, IntFunction<String> item) {
-        return IntStream.range(0, count * each)
+    private byte[] listJson(String version, String kind, int each, IntFunction<String> item) {
+        return IntStream.range(0, autoscalerCount * each)
                 .mapToObj(item)
                 .collect(Collectors.joining(
                         ",",
@@ -63,40 +64,46 @@ final class StubApiServer implements AutoCloseable {
                 .getBytes(StandardCharsets.UTF_8);
     }
 
-    private static String metadata(String name, int app, int number) {
+    private static String metadataJson(String name, int app, int number) {
         return "\"metadata\":{\"name\":\"%s\",\"namespace\":\"ns-%d\",\"uid\":\"%s\",\"resourceVersion\":\"1\",\"generation\":1,\"labels\":{\"app\":\"web-%d\"}}"
                 .formatted(name, app % NAMESPACES, name + number, app);
     }
 
-    private String autoscaler(int number) {
+    private String autoscalerJson(int number) {
         return """
                 {"apiVersion":"autoscaling/v2","kind":"HorizontalPodAutoscaler",%s,"spec":{"scaleTargetRef":{"apiVersion":"apps/v1",\
                 "kind":"Deployment","name":"web-%d"},"minReplicas":1,"maxReplicas":10,"metrics":[{"type":"Resource","resource":{"name":"cpu",\
                 "target":{"type":"Utilization","averageUtilization":80}}},{"type":"Resource","resource":{"name":"memory",\
-                "target":{"type":"Utilization","averageUtilization":80}}}]}}""".formatted(metadata("web-" + number, number, 0), number);
+                "target":{"type":"Utilization","averageUtilization":80}}}]}}""".formatted(metadataJson("web-" + number, number, 0), number);
     }
 
-    private String pod(int number) {
+    private String podJson(int number) {
         return """
                 {"apiVersion":"v1","kind":"Pod",%s,"spec":{"nodeName":"node1","containers":[{"name":"web","image":"web","resources":\
                 {"requests":{"cpu":"100m","memory":"128Mi"}}}]},"status":{"phase":"Running","startTime":"2026-01-01T00:00:00Z",\
-                "conditions":[{"type":"Ready","status":"True","lastTransitionTime":"2026-01-01T00:00:10Z"}]}}""".formatted(metadata("web-%d-%d".formatted(number / PODS, number % PODS), number / PODS, number));
+                "conditions":[{"type":"Ready","status":"True","lastTransitionTime":"2026-01-01T00:00:10Z"}]}}""".formatted(metadataJson(
+                "web-%d-%d".formatted(number / PODS_PER_AUTOSCALER, number % PODS_PER_AUTOSCALER),
+                number / PODS_PER_AUTOSCALER,
+                number));
     }
 
     /** Returns pod metrics that differ on each call, so that every status is rewritten. */
-    private byte[] metrics() {
+    private byte[] metricsJson() {
         long load = 60 + 5 * (requestCount("list metrics") % 5);
         Instant now = Instant.now();
-        return list(
+        return listJson(
                 "metrics.k8s.io/v1beta1",
                 "PodMetricsList",
-                PODS,
+                PODS_PER_AUTOSCALER,
                 number ->
                         "{%s,\"timestamp\":\"%s\",\"window\":\"10s\",\"containers\":[{\"name\":\"web\",\"usage\":{\"cpu\":\"%dm\",\"memory\":\"100Mi\"}}]}"
                                 .formatted(
-                                        metadata(
-                                                "web-%d-%d".formatted(number / PODS, number % PODS),
-                                                number / PODS,
+                                        metadataJson(
+                                                "web-%d-%d"
+                                                        .formatted(
+                                                                number / PODS_PER_AUTOSCALER,
+                                                                number % PODS_PER_AUTOSCALER),
+                                                number / PODS_PER_AUTOSCALER,
                                                 number),
                                         now,
                                         load));
@@ -119,10 +126,10 @@ final class StubApiServer implements AutoCloseable {
         countRequest((isList ? "list " : method + " ") + (isMetrics ? "metrics" : last));
         try (exchange) {
             byte[] response = isMetrics
-                    ? metrics()
+                    ? metricsJson()
                     : isList
                             ? lists.getOrDefault(last, body)
-                            : method.equals("get") ? object(path).getBytes(StandardCharsets.UTF_8) : body;
+                            : method.equals("get") ? objectJson(path).getBytes(StandardCharsets.UTF_8) : body;
             exchange.getResponseHeaders().set("Content-Type", "application/json");
             exchange.sendResponseHeaders(200, response.length);
             exchange.getResponseBody().write(response);
@@ -133,7 +140,7 @@ final class StubApiServer implements AutoCloseable {
         requestCounts.computeIfAbsent(description, any -> new AtomicLong()).incrementAndGet();
     }
 
-    private static String object(String path) {
+    private static String objectJson(String path) {
         String[] parts = path.split("/");
         if (path.endsWith("/scale")) {
             String name = parts[parts.length - 2];

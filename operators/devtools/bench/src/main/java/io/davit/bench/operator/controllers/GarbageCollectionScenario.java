@@ -23,7 +23,7 @@ final class GarbageCollectionScenario {
         this.client = client;
         this.namespace = namespace;
         this.count = count;
-        NamespacePopulator.namespace(client, namespace);
+        NamespacePopulator.createNamespace(client, namespace);
         owner = client.resource(configMap("owner")).create();
         NamespacePopulator.populate(client, count, number -> {
             ConfigMap dependent = configMap("dependent-" + number);

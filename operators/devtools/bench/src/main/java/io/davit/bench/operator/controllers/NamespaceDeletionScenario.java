@@ -27,7 +27,7 @@ final class NamespaceDeletionScenario {
 
     NamespaceDeletionScenario(KubernetesClient client, String name, int count) {
         this.client = client;
-        this.namespace = NamespacePopulator.namespace(client, name);
+        this.namespace = NamespacePopulator.createNamespace(client, name);
         client.resources(ServiceAccount.class)
                 .inNamespace(name)
                 .withName("default")

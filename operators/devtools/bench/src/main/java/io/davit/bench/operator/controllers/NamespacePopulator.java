@@ -14,7 +14,7 @@ final class NamespacePopulator {
 
     private NamespacePopulator() {}
 
-    static HasMetadata namespace(KubernetesClient client, String name) {
+    static HasMetadata createNamespace(KubernetesClient client, String name) {
         return client.resource(new NamespaceBuilder()
                         .withNewMetadata()
                         .withName(name)

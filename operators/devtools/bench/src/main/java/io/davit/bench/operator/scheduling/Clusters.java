@@ -14,7 +14,7 @@ import java.util.stream.IntStream;
 /** Clusters of 4-cpu nodes in three zones, with fifteen pods of all kinds on each. */
 final class Clusters {
 
-    private static final int PODS = 15;
+    private static final int PODS_PER_NODE = 15;
     private static final int ZONES = 3;
 
     private Clusters() {}
@@ -26,8 +26,8 @@ final class Clusters {
                 List.of(),
                 seed);
         for (int node = 0; node < nodes; node++) {
-            for (int i = 0; i < PODS; i++) {
-                cluster.put(podOn("node" + node, node * PODS + i));
+            for (int i = 0; i < PODS_PER_NODE; i++) {
+                cluster.put(podOn("node" + node, node * PODS_PER_NODE + i));
             }
         }
         return cluster;

@@ -13,7 +13,7 @@ import java.util.Locale;
 /** Benchmarks scheduler throughput on half-full clusters. */
 public final class SchedulingBench {
 
-    private static final List<Integer> SIZES = List.of(100, 1_000, 5_000);
+    private static final List<Integer> CLUSTER_SIZES = List.of(100, 1_000, 5_000);
     private static final long SEED = 1;
 
     private SchedulingBench() {}
@@ -27,12 +27,12 @@ public final class SchedulingBench {
      */
     public static String run(Duration roundDuration, PrintStream progress) {
         List<String> header = new ArrayList<>();
-        SIZES.forEach(nodes -> header.add(String.format(Locale.ROOT, "%,d nodes", nodes)));
+        CLUSTER_SIZES.forEach(nodes -> header.add(String.format(Locale.ROOT, "%,d nodes", nodes)));
         header.add("last to first");
         StringBuilder table = new StringBuilder(formatRow("pods scheduled, per s", header));
-        double[][] results = new double[PodProfile.values().length][SIZES.size()];
-        for (int size = 0; size < SIZES.size(); size++) {
-            int nodes = SIZES.get(size);
+        double[][] results = new double[PodProfile.values().length][CLUSTER_SIZES.size()];
+        for (int size = 0; size < CLUSTER_SIZES.size(); size++) {
+            int nodes = CLUSTER_SIZES.get(size);
             progress.println("  " + nodes + " nodes");
             for (PodProfile pods : PodProfile.values()) {
                 SchedulingDryRun cluster = Clusters.halfFull(SchedulerConfiguration.defaults("bench"), nodes, SEED);

@@ -35,8 +35,8 @@ public final class WebhookBench {
 
     private static final String LOOPBACK = "127.0.0.1";
     private static final List<Size> SIZES = List.of(
-            new Size(100, ManyPolicies.BUILT_IN_POD_POLICIES),
-            new Size(1_000, ManyPolicies.BUILT_IN_POD_POLICIES),
+            new Size(100, PolicyFixtures.BUILT_IN_POD_POLICIES),
+            new Size(1_000, PolicyFixtures.BUILT_IN_POD_POLICIES),
             new Size(100, 90));
 
     private record Size(int total, int matching) {}
@@ -57,10 +57,10 @@ public final class WebhookBench {
                 "a @Check method",
                 handlerFor(WebhookPaths.CHECK + webhooks.getFirst().name(), webhooks, List.of()));
         for (Size size : SIZES) {
-            ReviewEndpoint policies = ManyPolicies.webhook(size.total(), size.matching());
+            ReviewEndpoint policies = PolicyFixtures.webhook(size.total(), size.matching());
             handlers.put(
                     "%,d policies, %d match".formatted(size.total(), size.matching()),
-                    handlerFor(WebhookPaths.of(policies), List.of(), List.of(policies)));
+                    handlerFor(WebhookPaths.pathFor(policies), List.of(), List.of(policies)));
         }
         return run(List.copyOf(handlers.keySet()), List.copyOf(handlers.values()), roundDuration, progress);
     }

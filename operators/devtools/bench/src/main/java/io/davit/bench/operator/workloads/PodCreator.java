@@ -36,7 +36,7 @@ record PodCreator(String url, SSLSocketFactory tls) {
 
     private static final int CONCURRENCY = 16;
     private static final int TIMEOUT = 5;
-    private static final String NAME = "\"name\":\"";
+    private static final String NAME_FIELD_PREFIX = "\"name\":\"";
 
     /** A scheduler name that no scheduler handles. */
     private static final String UNKNOWN_SCHEDULER = "nobody";
@@ -66,7 +66,8 @@ record PodCreator(String url, SSLSocketFactory tls) {
 
     /** Creates the pods and returns how many became ready per second. */
     double measureReadyRate(String name, int count) throws InterruptedException {
-        try (InputStream events = open("?watch=true&labelSelector=of%3D" + name).getInputStream()) {
+        try (InputStream events =
+                openConnection("?watch=true&labelSelector=of%3D" + name).getInputStream()) {
             FutureTask<Integer> ready = new FutureTask<>(() -> countReady(events, count));
             Thread.startVirtualThread(ready);
             long startTime = System.nanoTime();
@@ -88,7 +89,7 @@ record PodCreator(String url, SSLSocketFactory tls) {
         return perSecond(count, startTime);
     }
 
-    private HttpsURLConnection open(String query) throws IOException {
+    private HttpsURLConnection openConnection(String query) throws IOException {
         HttpsURLConnection request =
                 (HttpsURLConnection) URI.create(url + query).toURL().openConnection(Proxy.NO_PROXY);
         request.setSSLSocketFactory(tls);
@@ -110,7 +111,7 @@ record PodCreator(String url, SSLSocketFactory tls) {
                 break;
             }
             if (event.contains("\"ready\":true")) {
-                int name = event.indexOf(NAME) + NAME.length();
+                int name = event.indexOf(NAME_FIELD_PREFIX) + NAME_FIELD_PREFIX.length();
                 ready.add(event.substring(name, event.indexOf('"', name)));
             }
         }
@@ -123,7 +124,8 @@ record PodCreator(String url, SSLSocketFactory tls) {
         AtomicInteger next = new AtomicInteger();
         Callable<Integer> client = () -> {
             for (int number = next.getAndIncrement(); number < count; number = next.getAndIncrement()) {
-                post("{\"apiVersion\":\"v1\",\"kind\":\"Pod\",\"metadata\":{" + NAME + name + "-" + number + rest);
+                post("{\"apiVersion\":\"v1\",\"kind\":\"Pod\",\"metadata\":{" + NAME_FIELD_PREFIX + name + "-" + number
+                        + rest);
             }
             return count;
         };
@@ -137,7 +139,7 @@ record PodCreator(String url, SSLSocketFactory tls) {
     }
 
     private void post(String pod) throws IOException {
-        HttpsURLConnection request = open("");
+        HttpsURLConnection request = openConnection("");
         request.setRequestProperty("Content-Type", "application/json");
         request.setDoOutput(true);
         try (OutputStream body = request.getOutputStream()) {

@@ -8,9 +8,9 @@ import java.time.Duration;
  * @param nodes the number of simulated nodes
  * @param pods the number of individually created pods
  * @param replicas the replicas of one large Deployment, in addition to those pods
- * @param idle how long idle CPU usage is measured
+ * @param idlePeriod how long idle CPU usage is measured
  */
-public record Scale(int nodes, int pods, int replicas, Duration idle) {
+public record Scale(int nodes, int pods, int replicas, Duration idlePeriod) {
 
     public static final Scale FULL = new Scale(1_000, 5_000, 5_000, Duration.ofSeconds(20));
 

@@ -69,7 +69,7 @@ public final class WorkloadsBench {
         progress.println("  %d pods".formatted(scale.pods()));
         double ready = pods.measureReadyRate("pod", scale.pods());
         addRow("pods created and ready, per s, cold", ready, "during JIT warm-up");
-        double one = median();
+        double one = medianTimeToAvailable();
         addRow("a Deployment of 1 replica is available, s", one, "");
         progress.println("  a Deployment of %d".formatted(scale.replicas()));
         double many = measureTimeToAvailable("many", scale.replicas());
@@ -79,7 +79,7 @@ public final class WorkloadsBench {
                 "%.2f× as fast as pods one by one".formatted(scale.replicas() / many / ready));
         progress.println("  idle");
         int all = scale.pods() + scale.replicas();
-        Thread.sleep(scale.idle().dividedBy(2)); // lets pending work finish
+        Thread.sleep(scale.idlePeriod().dividedBy(2)); // lets pending work finish
         addRow("CPU time while idle with %,d pods, %%".formatted(all), 100 * measureIdleCpu(), "");
         if (measuresHeap()) {
             addRow(
@@ -122,7 +122,7 @@ public final class WorkloadsBench {
         }
     }
 
-    private double median() {
+    private double medianTimeToAvailable() {
         return IntStream.range(0, SAMPLES)
                 .mapToDouble(i -> measureTimeToAvailable("one-" + i, 1))
                 .sorted()
@@ -166,7 +166,7 @@ public final class WorkloadsBench {
     private double measureIdleCpu() throws InterruptedException {
         Duration before = server.cpu();
         long startTime = System.nanoTime();
-        Thread.sleep(scale.idle());
+        Thread.sleep(scale.idlePeriod());
         return server.cpu().minus(before).toNanos() / (double) (System.nanoTime() - startTime);
     }
 }

@@ -44,7 +44,8 @@ class ProgrammingModelTest {
     })
     static class Application {}
 
-    private static final String SECRET = "apiVersion: v1\nkind: Secret\nmetadata: {name: %s}\nstringData: {key: %s}";
+    private static final String SECRET_YAML =
+            "apiVersion: v1\nkind: Secret\nmetadata: {name: %s}\nstringData: {key: %s}";
 
     @Test
     @Tag("slow")
@@ -93,7 +94,7 @@ class ProgrammingModelTest {
 
         cluster.awaitReady(cluster.apply(Thing.of("template", "1")));
         assertThat(cluster.find(Secret.class, "template")).isEmpty();
-        assertThat(value(cluster, "template")).isEqualTo("1");
+        assertThat(configMapValue(cluster, "template")).isEqualTo("1");
     }
 
     @Test
@@ -118,25 +119,25 @@ class ProgrammingModelTest {
 
     @Test
     void waitsForEachReferenceOfAList(TestCluster cluster) {
-        cluster.apply(SECRET.formatted("one", "a"));
+        cluster.apply(SECRET_YAML.formatted("one", "a"));
         Thing thing = cluster.apply(Thing.of("several", "two,one"));
         assertThat(cluster.awaitReason(thing, "Missing").getMessage()).endsWith("/two does not exist");
 
-        cluster.apply(SECRET.formatted("two", "a"));
+        cluster.apply(SECRET_YAML.formatted("two", "a"));
         assertThat(cluster.awaitReady(thing).getStatus().note()).isEqualTo("[two, one]");
     }
 
     @Test
     void followsAReferenceOfAReference(TestCluster cluster) {
         String database = "apiVersion: v1\nkind: ConfigMap\nmetadata: {name: db}\ndata: {secret: %s}";
-        cluster.apply(SECRET.formatted("admin", "a"));
+        cluster.apply(SECRET_YAML.formatted("admin", "a"));
         cluster.apply(database.formatted("admin"));
         Thing thing = cluster.awaitReady(cluster.apply(Thing.of("nested", "db")));
         assertThat(thing.getStatus().note()).isEqualTo("admin");
 
         cluster.apply(database.formatted("root"));
         cluster.awaitReason(thing, "Missing");
-        cluster.apply(SECRET.formatted("root", "a"));
+        cluster.apply(SECRET_YAML.formatted("root", "a"));
         cluster.awaitReady(thing);
 
         cluster.delete(thing);
@@ -147,11 +148,11 @@ class ProgrammingModelTest {
     @Test
     void distinguishesADanglingReferenceFromAnUnsetOne(TestCluster cluster) {
         cluster.awaitReady(cluster.apply(Thing.of("required", "none")));
-        cluster.apply(SECRET.formatted("tls", "a"));
+        cluster.apply(SECRET_YAML.formatted("tls", "a"));
         cluster.awaitReady(cluster.apply(Thing.of("required", "tls")));
 
         cluster.awaitReason(cluster.apply(Thing.of("required", "misspelled")), "Missing");
-        assertThat(value(cluster, "required")).isEqualTo("true");
+        assertThat(configMapValue(cluster, "required")).isEqualTo("true");
     }
 
     @Test
@@ -159,7 +160,7 @@ class ProgrammingModelTest {
         cluster.awaitReady(cluster.apply(Thing.of("derived", "x")));
 
         assertThat(cluster.find(ServiceAccount.class, "derived")).isPresent();
-        assertThat(value(cluster, "derived")).isEqualTo("x");
+        assertThat(configMapValue(cluster, "derived")).isEqualTo("x");
     }
 
     @Test
@@ -193,10 +194,10 @@ class ProgrammingModelTest {
         cluster.apply(Thing.of("once", "db:slow"));
         cluster.await(Job.class, "once", it -> !uid(it).equals(uid(first)) && hasStarted(it));
         cluster.awaitIdle();
-        assertThat(value(cluster, "once")).isEqualTo("db:1");
+        assertThat(configMapValue(cluster, "once")).isEqualTo("db:1");
 
         cluster.awaitReady(cluster.apply(Thing.of("once", "db:2")));
-        assertThat(value(cluster, "once")).isEqualTo("db:2");
+        assertThat(configMapValue(cluster, "once")).isEqualTo("db:2");
     }
 
     @Test
@@ -218,7 +219,7 @@ class ProgrammingModelTest {
 
     @Test
     void restartsPodsOnlyWhenTheDataChanges(TestCluster cluster, KubernetesClient client) {
-        Secret password = cluster.apply(SECRET.formatted("password", "a"));
+        Secret password = cluster.apply(SECRET_YAML.formatted("password", "a"));
         cluster.awaitReady(cluster.apply(Thing.of("restart", "password")));
         String before = checksum(cluster.get(Deployment.class, "restart"));
 
@@ -226,7 +227,7 @@ class ProgrammingModelTest {
         cluster.awaitIdle();
         assertThat(checksum(cluster.get(Deployment.class, "restart"))).isEqualTo(before);
 
-        cluster.apply(SECRET.formatted("password", "b"));
+        cluster.apply(SECRET_YAML.formatted("password", "b"));
         cluster.await(Deployment.class, "restart", it -> !checksum(it).equals(before));
     }
 
@@ -236,13 +237,13 @@ class ProgrammingModelTest {
         Thing paused = Thing.of("derived", "paused", "after");
         paused.getMetadata().setAnnotations(Map.of("davit.io/paused", "true"));
         cluster.awaitReason(cluster.apply(paused), "Paused");
-        assertThat(value(cluster, "paused")).isEqualTo("before");
+        assertThat(configMapValue(cluster, "paused")).isEqualTo("before");
 
         cluster.awaitReady(cluster.apply(Thing.of("derived", "paused", "after")));
-        assertThat(value(cluster, "paused")).isEqualTo("after");
+        assertThat(configMapValue(cluster, "paused")).isEqualTo("after");
     }
 
-    private static String value(TestCluster cluster, String name) {
+    private static String configMapValue(TestCluster cluster, String name) {
         return String.valueOf(cluster.get(ConfigMap.class, name).getData().get("value"));
     }
 

@@ -106,7 +106,8 @@ class AdoptionTest {
                                 .filter(key -> name(key).equals(name(ferry) + "-" + cabin))
                                 .map(key -> text(key, "code"))
                                 .findFirst();
-                        return key(ferry, cabin, known.orElse(UUID.randomUUID().toString()));
+                        return keySecret(
+                                ferry, cabin, known.orElse(UUID.randomUUID().toString()));
                     })
                     .toList();
         }
@@ -119,7 +120,7 @@ class AdoptionTest {
 
     @Test
     void takesOverFromAReconcilerWithoutRestartingPods(TestCluster cluster, KubernetesClient client) {
-        Ferry ferry = ferry(cluster, "anna", "reconciler", 0);
+        Ferry ferry = applyFerry(cluster, "anna", "reconciler", 0);
         cluster.await(Ferry.class, "anna", it -> it.getStatus() != null);
         cluster.simulateReady(Deployment.class, "anna");
         List<String> pods = pods(cluster, ferry);
@@ -152,7 +153,7 @@ class AdoptionTest {
 
     @Test
     void takesOverWhatWasCreatedAndUpdatedWithoutApply(TestCluster cluster, KubernetesClient client) {
-        Ferry ferry = ferry(cluster, "berta", "test", 0);
+        Ferry ferry = applyFerry(cluster, "berta", "test", 0);
         Deployment engine = formerEngine(ferry);
         engine.addOwnerReference(ferry);
         engine.getSpec().getTemplate().getMetadata().setAnnotations(Map.of("kubectl.kubernetes.io/restartedAt", "1"));
@@ -174,9 +175,9 @@ class AdoptionTest {
 
     @Test
     void keepsGeneratedValuesOfManyObjects(TestCluster cluster, KubernetesClient client) {
-        Ferry ferry = ferry(cluster, "clara", "test", 12);
+        Ferry ferry = applyFerry(cluster, "clara", "test", 12);
         for (int cabin = 0; cabin < 12; cabin++) {
-            Secret key = key(ferry, cabin, "1234");
+            Secret key = keySecret(ferry, cabin, "1234");
             key.addOwnerReference(ferry);
             client.resource(key).create();
         }
@@ -195,10 +196,10 @@ class AdoptionTest {
 
     @Test
     void leavesAnObjectThatHasAnotherOwnerToo(TestCluster cluster, KubernetesClient client) {
-        Ferry ferry = ferry(cluster, "dora", "test", 0);
+        Ferry ferry = applyFerry(cluster, "dora", "test", 0);
         ConfigMap shared = formerTimetable(ferry);
         shared.addOwnerReference(ferry);
-        shared.addOwnerReference(ferry(cluster, "emma", "test", 0));
+        shared.addOwnerReference(applyFerry(cluster, "emma", "test", 0));
         ConfigMap before = client.resource(shared).create();
 
         handOver(client, ferry);
@@ -209,7 +210,7 @@ class AdoptionTest {
 
     @Test
     void adoptsAnObjectWithoutAnOwnerOnlyOnceItIsLabeled(TestCluster cluster, KubernetesClient client) {
-        Ferry ferry = ferry(cluster, "frida", "test", 0);
+        Ferry ferry = applyFerry(cluster, "frida", "test", 0);
         ConfigMap before = client.resource(formerTimetable(ferry))
                 .fieldManager("ferryreconciler")
                 .serverSideApply();
@@ -223,7 +224,7 @@ class AdoptionTest {
         assertThat(cluster.get(ConfigMap.class, "frida").getData()).containsOnlyKeys("summer");
     }
 
-    private static Ferry ferry(TestCluster cluster, String name, String former, int cabins) {
+    private static Ferry applyFerry(TestCluster cluster, String name, String former, int cabins) {
         return cluster.apply("""
                 apiVersion: example.com/v1
                 kind: Ferry
@@ -270,7 +271,7 @@ class AdoptionTest {
                 .build();
     }
 
-    private static Secret key(Ferry ferry, int cabin, String code) {
+    private static Secret keySecret(Ferry ferry, int cabin, String code) {
         return new SecretBuilder()
                 .withMetadata(metadata(ferry, "-" + cabin))
                 .addToStringData("code", code)

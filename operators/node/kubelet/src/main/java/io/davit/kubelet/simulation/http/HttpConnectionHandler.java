@@ -1,6 +1,6 @@
 package io.davit.kubelet.simulation.http;
 
-import io.davit.kubelet.simulation.shell.ShellEnvironment.Page;
+import io.davit.kubelet.simulation.shell.ShellEnvironment.HttpResult;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufUtil;
 import io.netty.buffer.Unpooled;
@@ -26,14 +26,14 @@ public final class HttpConnectionHandler {
     private static final int MAX_BODY_BYTES = 1 << 20;
 
     /** Responds to a request for a path. */
-    public interface PageProvider {
-        Page get(String path) throws IOException;
+    public interface GetHandler {
+        HttpResult get(String path) throws IOException;
     }
 
     private HttpConnectionHandler() {}
 
     /** Serves requests until the client disconnects or asks to close the connection. */
-    public static void serve(InputStream in, OutputStream out, PageProvider pages) throws IOException {
+    public static void serve(InputStream in, OutputStream out, GetHandler pages) throws IOException {
         EmbeddedChannel connection = new EmbeddedChannel(
                 new HttpServerCodec(),
                 new HttpServerKeepAliveHandler(),
@@ -58,16 +58,16 @@ public final class HttpConnectionHandler {
 
     private static final class Responder extends SimpleChannelInboundHandler<FullHttpRequest> {
 
-        private final PageProvider pages;
+        private final GetHandler handler;
 
-        Responder(PageProvider pages) {
-            this.pages = pages;
+        Responder(GetHandler handler) {
+            this.handler = handler;
         }
 
         @Override
         @SuppressWarnings("FutureReturnValueIgnored") // The response is read back immediately.
         protected void channelRead0(ChannelHandlerContext context, FullHttpRequest request) throws IOException {
-            Page page = pages.get(request.uri());
+            HttpResult page = handler.get(request.uri());
             DefaultFullHttpResponse response = new DefaultFullHttpResponse(
                     HttpVersion.HTTP_1_1,
                     HttpResponseStatus.valueOf(page.code()),

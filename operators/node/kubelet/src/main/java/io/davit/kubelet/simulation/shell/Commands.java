@@ -55,7 +55,7 @@ final class Commands {
         PROGRAMS.put("printenv", Commands::env);
         PROGRAMS.put("export", Commands::export);
         PROGRAMS.put("unset", (shell, arguments, io) -> {
-            arguments.forEach(shell::unset);
+            arguments.forEach(shell::unsetVariable);
             return 0;
         });
         PROGRAMS.put("exit", (shell, arguments, io) -> {
@@ -63,7 +63,7 @@ final class Commands {
                     arguments.isEmpty() ? shell.lastExitCode() : parseNumber(arguments.getFirst()) & 0xff);
         });
         PROGRAMS.put("exec", (shell, arguments, io) -> {
-            throw new ExitException(call(shell, arguments, io));
+            throw new ExitException(runProgram(shell, arguments, io));
         });
         PROGRAMS.put("sleep", Commands::sleep);
         PROGRAMS.put("date", Commands::date);
@@ -125,7 +125,7 @@ final class Commands {
     }
 
     /** Returns the script that a command passes to a shell; empty for any other command. */
-    static String script(List<String> command) {
+    static String extractShellScript(List<String> command) {
         boolean shell = SHELL.matcher(command.getFirst()).matches();
         return shell && command.size() > 2 && command.get(1).matches("-[a-z]*c") ? command.get(2) : "";
     }
@@ -142,7 +142,7 @@ final class Commands {
         return Integer.parseInt(text);
     }
 
-    private static int call(Shell shell, List<String> command, Io io) throws IOException, InterruptedException {
+    private static int runProgram(Shell shell, List<String> command, Io io) throws IOException, InterruptedException {
         if (command.isEmpty()) {
             return 0;
         }
@@ -158,8 +158,8 @@ final class Commands {
         List<String> words = new ArrayList<>(List.of("sh"));
         words.addAll(arguments);
         try {
-            if (!script(words).isEmpty()) {
-                return shell.runScript(script(words), io);
+            if (!extractShellScript(words).isEmpty()) {
+                return shell.runScript(extractShellScript(words), io);
             }
             String file = arguments.stream()
                     .filter(each -> !each.startsWith("-"))
@@ -253,14 +253,14 @@ final class Commands {
         arguments.stream()
                 .map(each -> each.split("=", 2))
                 .filter(parts -> parts.length == 2)
-                .forEach(parts -> shell.set(parts[0], parts[1]));
+                .forEach(parts -> shell.setVariable(parts[0], parts[1]));
         return 0;
     }
 
     private static int sleep(Shell shell, List<String> arguments, Io io) throws IOException, InterruptedException {
         for (String time : arguments) {
             if (time.equals("infinity")) {
-                shell.host().sleep(Duration.ofDays(36_500));
+                shell.environment().sleep(Duration.ofDays(36_500));
                 continue;
             }
             Matcher parts = DURATION_PATTERN.matcher(time);
@@ -270,7 +270,7 @@ final class Commands {
             }
             String fraction = parts.group(2) == null ? "" : parts.group(2);
             long millis = Long.parseLong(parts.group(1)) * 1000 + Long.parseLong((fraction + "000").substring(0, 3));
-            shell.host()
+            shell.environment()
                     .sleep(Duration.ofMillis(millis)
                             .multipliedBy(
                                     switch (parts.group(3)) {
@@ -289,7 +289,7 @@ final class Commands {
                 .findFirst()
                 .orElse("");
         if (format.isEmpty()) {
-            return print(io, DATE_FORMAT.format(shell.host().now()));
+            return print(io, DATE_FORMAT.format(shell.environment().now()));
         }
         String text = format.substring(1).replace("%F", "%Y-%m-%d").replace("%T", "%H:%M:%S");
         Map<String, String> fields = Map.of(
@@ -300,9 +300,10 @@ final class Commands {
                     field.getKey(),
                     DateTimeFormatter.ofPattern(field.getValue(), Locale.ROOT)
                             .withZone(ZoneOffset.UTC)
-                            .format(shell.host().now()));
+                            .format(shell.environment().now()));
         }
-        return print(io, text.replace("%s", Long.toString(shell.host().now().getEpochSecond())));
+        return print(
+                io, text.replace("%s", Long.toString(shell.environment().now().getEpochSecond())));
     }
 
     private static int which(Shell shell, List<String> arguments, Io io) throws IOException {
@@ -328,7 +329,7 @@ final class Commands {
         arguments.stream()
                 .filter(each -> !each.startsWith("-"))
                 .findFirst()
-                .ifPresent(name -> shell.set(name, line == null ? "" : line));
+                .ifPresent(name -> shell.setVariable(name, line == null ? "" : line));
         return line == null ? 1 : 0;
     }
 

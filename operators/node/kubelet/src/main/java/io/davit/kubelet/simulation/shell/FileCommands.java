@@ -91,7 +91,7 @@ final class FileCommands {
             if (parents) {
                 createDirectories(shell, path);
             } else {
-                shell.files().makeDirectory(path, shell.host().now());
+                shell.files().makeDirectory(path, shell.environment().now());
             }
         }
         return 0;
@@ -107,7 +107,7 @@ final class FileCommands {
 
     private static void createDirectory(Shell shell, String path) throws FileException {
         if (!path.equals("/") && shell.files().find(path).isEmpty()) {
-            shell.files().makeDirectory(path, shell.host().now());
+            shell.files().makeDirectory(path, shell.environment().now());
         }
     }
 
@@ -137,7 +137,7 @@ final class FileCommands {
             String path = shell.resolvePath(typed);
             byte[] content =
                     shell.files().find(path).isPresent() ? shell.files().read(path) : new byte[0];
-            shell.files().write(path, content, 0644, shell.host().now());
+            shell.files().write(path, content, 0644, shell.environment().now());
         }
         return 0;
     }
@@ -148,7 +148,11 @@ final class FileCommands {
         for (String file : arguments) {
             if (!file.startsWith("-")) {
                 shell.files()
-                        .write(shell.resolvePath(file), all, 0644, shell.host().now());
+                        .write(
+                                shell.resolvePath(file),
+                                all,
+                                0644,
+                                shell.environment().now());
             }
         }
         return 0;

@@ -1,7 +1,7 @@
 package io.davit.kubelet.simulation.shell;
 
 import io.davit.kubelet.simulation.shell.Shell.Io;
-import io.davit.kubelet.simulation.shell.ShellEnvironment.Page;
+import io.davit.kubelet.simulation.shell.ShellEnvironment.HttpResult;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
@@ -42,9 +42,9 @@ final class NetworkCommands {
         if (!quiet) {
             io.printError("Connecting to " + target.host() + ":" + target.port());
         }
-        Page page;
+        HttpResult page;
         try {
-            page = shell.host().get(target.host(), target.port(), target.path());
+            page = shell.environment().httpGet(target.host(), target.port(), target.path());
         } catch (FileException e) {
             throw e;
         } catch (IOException e) {
@@ -62,7 +62,12 @@ final class NetworkCommands {
         if (to.equals("-")) {
             io.out().write(body);
         } else {
-            shell.files().write(shell.resolvePath(to), body, 0644, shell.host().now());
+            shell.files()
+                    .write(
+                            shell.resolvePath(to),
+                            body,
+                            0644,
+                            shell.environment().now());
         }
         return 0;
     }
@@ -71,7 +76,7 @@ final class NetworkCommands {
         Target target = parseTarget(arguments);
         String options = String.join(" ", arguments);
         try {
-            Page page = shell.host().get(target.host(), target.port(), target.path());
+            HttpResult page = shell.environment().httpGet(target.host(), target.port(), target.path());
             if (options.matches("(.* )?-[a-zA-Z]*[iI].*")) {
                 io.print("HTTP/1.1 " + page.code() + "\r\n\r");
             }
@@ -108,7 +113,7 @@ final class NetworkCommands {
                 .findFirst()
                 .orElse("");
         io.print("Server:\t\t" + server + "\nAddress:\t" + server + ":53\n");
-        List<String> addresses = shell.host().resolve(name);
+        List<String> addresses = shell.environment().resolveHost(name);
         if (addresses.isEmpty()) {
             io.print("** server can't find " + name + ": NXDOMAIN\n");
             return 1;

@@ -37,7 +37,7 @@ public final class Shell {
     private final ExecStreams terminal;
     private String workingDirectory;
     private int lastExitCode;
-    private int steps;
+    private int stepCount;
     private int depth;
 
     /**
@@ -101,7 +101,7 @@ public final class Shell {
         if (command.isEmpty()) {
             return false;
         }
-        String script = Commands.script(command);
+        String script = Commands.extractShellScript(command);
         try {
             return script.isEmpty()
                     ? isSupported(command.getFirst())
@@ -112,11 +112,11 @@ public final class Shell {
     }
 
     private static boolean isSupported(String command) {
-        return Commands.find(name(command)) != null;
+        return Commands.find(baseName(command)) != null;
     }
 
     /** Returns a command's name without its directory. */
-    private static String name(String command) {
+    private static String baseName(String command) {
         Matcher name = COMMAND_PATH.matcher(command);
         return name.matches() ? name.group(4) : command;
     }
@@ -125,7 +125,7 @@ public final class Shell {
     public int exec(List<String> command) throws IOException, InterruptedException {
         Io io = new Io(terminal.in(), terminal.out(), terminal.err());
         String program = command.getFirst();
-        if (!isSupported(program) || Commands.isBuiltin(name(program))) {
+        if (!isSupported(program) || Commands.isBuiltin(baseName(program))) {
             boolean exists = program.contains("/")
                     && files.find(ContainerFileSystem.toAbsolute(workingDirectory, program))
                             .isPresent();
@@ -185,7 +185,7 @@ public final class Shell {
             case ShellSyntax.ForLoop each -> {
                 int last = 0;
                 for (String word : WordExpansion.expand(this, each.words())) {
-                    set(each.name(), word);
+                    setVariable(each.name(), word);
                     last = run(each.body(), io);
                 }
                 yield last;
@@ -197,7 +197,7 @@ public final class Shell {
     }
 
     private void countStep() throws InterruptedException {
-        if (++steps % STEPS_PER_SLICE == 0) {
+        if (++stepCount % STEPS_PER_SLICE == 0) {
             shellEnvironment.sleep(Duration.ofMillis(10));
         }
     }
@@ -234,7 +234,7 @@ public final class Shell {
         }
         List<String> arguments = WordExpansion.expand(this, words.subList(first, words.size()));
         if (arguments.isEmpty()) {
-            localVariables.forEach(this::set);
+            localVariables.forEach(this::setVariable);
         }
         Map<String, String> before = new LinkedHashMap<>(localVariables.isEmpty() ? Map.of() : variables);
         variables.putAll(localVariables);
@@ -254,7 +254,7 @@ public final class Shell {
     }
 
     private int run(List<String> arguments, Io io) throws IOException, InterruptedException {
-        Commands.Program program = Commands.find(name(arguments.getFirst()));
+        Commands.Program program = Commands.find(baseName(arguments.getFirst()));
         if (program == null) {
             io.printError("sh: " + arguments.getFirst() + ": not found");
             return 127;
@@ -262,7 +262,7 @@ public final class Shell {
         try {
             return program.run(this, arguments.subList(1, arguments.size()), io);
         } catch (FileException e) {
-            io.printError(name(arguments.getFirst()) + ": " + e.displayMessage());
+            io.printError(baseName(arguments.getFirst()) + ": " + e.displayMessage());
             return 1;
         }
     }
@@ -281,13 +281,14 @@ public final class Shell {
                     byte[] content = to.equals("/dev/null") ? new byte[0] : files.read(resolvePath(to));
                     io = new Io(new ByteArrayInputStream(content), io.out(), io.err());
                 } else {
-                    OutputStream target = to.equals("&1") ? io.out() : to.equals("&2") ? io.err() : file(to, redirect);
+                    OutputStream target =
+                            to.equals("&1") ? io.out() : to.equals("&2") ? io.err() : openRedirectTarget(to, redirect);
                     io = redirect.stream() == 2 ? new Io(io.in(), io.out(), target) : new Io(io.in(), target, io.err());
                 }
             }
         }
 
-        private OutputStream file(String to, Redirect redirect) throws IOException {
+        private OutputStream openRedirectTarget(String to, Redirect redirect) throws IOException {
             if (to.equals("/dev/null")) {
                 return OutputStream.nullOutputStream();
             }
@@ -325,11 +326,11 @@ public final class Shell {
         };
     }
 
-    void set(String name, String value) {
+    void setVariable(String name, String value) {
         variables.put(name, value);
     }
 
-    void unset(String name) {
+    void unsetVariable(String name) {
         variables.remove(name);
     }
 
@@ -353,7 +354,7 @@ public final class Shell {
         return files;
     }
 
-    ShellEnvironment host() {
+    ShellEnvironment environment() {
         return shellEnvironment;
     }
 

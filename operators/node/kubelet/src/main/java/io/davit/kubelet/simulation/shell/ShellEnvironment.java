@@ -13,17 +13,17 @@ public interface ShellEnvironment {
     void sleep(Duration time) throws InterruptedException;
 
     /** Resolves a host name; empty if it is unknown. */
-    List<String> resolve(String name);
+    List<String> resolveHost(String name);
 
     /**
      * Sends a GET request and returns the response.
      *
      * @throws IOException with the C library's message if the connection fails
      */
-    Page get(String host, int port, String path) throws IOException;
+    HttpResult httpGet(String host, int port, String path) throws IOException;
 
     /**
      * @param body the response body
      */
-    record Page(int code, String body) {}
+    record HttpResult(int code, String body) {}
 }

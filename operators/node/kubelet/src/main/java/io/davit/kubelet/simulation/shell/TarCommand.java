@@ -52,17 +52,17 @@ final class TarCommand {
             throw new FileException("compression is not supported");
         }
         if (options.contains("c")) {
-            create(shell, directory, file, names, io);
+            createArchive(shell, directory, file, names, io);
         } else {
             InputStream in = file.equals("-")
                     ? io.in()
                     : new ByteArrayInputStream(shell.files().read(shell.resolvePath(file)));
-            read(shell, directory, in, options.contains("x"), io);
+            readArchive(shell, directory, in, options.contains("x"), io);
         }
         return 0;
     }
 
-    private static void create(Shell shell, String directory, String file, List<String> names, Io io)
+    private static void createArchive(Shell shell, String directory, String file, List<String> names, Io io)
             throws IOException {
         ByteArrayOutputStream retained = new ByteArrayOutputStream();
         OutputStream out = file.equals("-") ? io.out() : retained;
@@ -71,7 +71,7 @@ final class TarCommand {
             if (shell.files().find(path).isEmpty()) {
                 throw new FileException(name + ": " + FileException.NO_SUCH_FILE);
             }
-            add(shell, path, name.replaceFirst("^/+", ""), out);
+            addEntry(shell, path, name.replaceFirst("^/+", ""), out);
         }
         out.write(new byte[2 * BLOCK_SIZE]);
         if (!file.equals("-")) {
@@ -80,23 +80,23 @@ final class TarCommand {
                             shell.resolvePath(file),
                             retained.toByteArray(),
                             0644,
-                            shell.host().now());
+                            shell.environment().now());
         }
     }
 
-    private static void add(Shell shell, String path, String name, OutputStream out) throws IOException {
+    private static void addEntry(Shell shell, String path, String name, OutputStream out) throws IOException {
         Entry entry = shell.files().find(path).orElseThrow();
         byte[] content = entry.bytes();
         if (name.length() > MAX_NAME_LENGTH) {
             byte[] longer = paxRecord(name);
-            out.write(header("pax", longer.length, 0644, entry, 'x'));
+            out.write(buildHeader("pax", longer.length, 0644, entry, 'x'));
             write(longer, out);
         }
-        out.write(header(name, content.length, entry.mode(), entry, entry.isDirectory() ? '5' : '0'));
+        out.write(buildHeader(name, content.length, entry.mode(), entry, entry.isDirectory() ? '5' : '0'));
         write(content, out);
         if (entry.isDirectory()) {
             for (String child : shell.files().list(path)) {
-                add(shell, ContainerFileSystem.toAbsolute(path, child), name + "/" + child, out);
+                addEntry(shell, ContainerFileSystem.toAbsolute(path, child), name + "/" + child, out);
             }
         }
     }
@@ -114,38 +114,39 @@ final class TarCommand {
         out.write(new byte[(BLOCK_SIZE - content.length % BLOCK_SIZE) % BLOCK_SIZE]);
     }
 
-    private static byte[] header(String name, int size, int mode, Entry entry, char type) {
+    private static byte[] buildHeader(String name, int size, int mode, Entry entry, char type) {
         byte[] head = new byte[BLOCK_SIZE];
-        put(head, 0, name.substring(0, Math.min(name.length(), MAX_NAME_LENGTH)));
-        put(head, 100, "%07o".formatted(mode));
-        put(head, 108, "%07o".formatted(0));
-        put(head, 116, "%07o".formatted(0));
-        put(head, 124, "%011o".formatted(size));
-        put(head, 136, "%011o".formatted(entry.modifiedAt().getEpochSecond()));
-        put(head, 148, "        ");
+        putString(head, 0, name.substring(0, Math.min(name.length(), MAX_NAME_LENGTH)));
+        putString(head, 100, "%07o".formatted(mode));
+        putString(head, 108, "%07o".formatted(0));
+        putString(head, 116, "%07o".formatted(0));
+        putString(head, 124, "%011o".formatted(size));
+        putString(head, 136, "%011o".formatted(entry.modifiedAt().getEpochSecond()));
+        putString(head, 148, "        ");
         head[156] = (byte) type;
-        put(head, 257, "ustar");
-        put(head, 263, "00");
+        putString(head, 257, "ustar");
+        putString(head, 263, "00");
         int sum = 0;
         for (byte each : head) {
             sum += each & 0xff;
         }
-        put(head, 148, "%06o".formatted(sum));
+        putString(head, 148, "%06o".formatted(sum));
         head[154] = 0;
         return head;
     }
 
-    private static void put(byte[] head, int at, String text) {
+    private static void putString(byte[] head, int at, String text) {
         byte[] bytes = text.getBytes(StandardCharsets.UTF_8);
         System.arraycopy(bytes, 0, head, at, Math.min(bytes.length, MAX_NAME_LENGTH));
     }
 
-    private static void read(Shell shell, String directory, InputStream in, boolean extract, Io io) throws IOException {
+    private static void readArchive(Shell shell, String directory, InputStream in, boolean extract, Io io)
+            throws IOException {
         String longer = "";
         for (byte[] head = in.readNBytes(BLOCK_SIZE);
                 head.length == BLOCK_SIZE && head[0] != 0;
                 head = in.readNBytes(BLOCK_SIZE)) {
-            String name = longer.isEmpty() ? name(head) : longer;
+            String name = longer.isEmpty() ? entryName(head) : longer;
             longer = "";
             byte[] content = readContent(in, head);
             char type = (char) head[156];
@@ -157,19 +158,19 @@ final class TarCommand {
             } else if (!extract) {
                 io.print(name);
             } else if (type == '0' || type == 0 || type == '5') {
-                extract(shell, ContainerFileSystem.toAbsolute(directory, name), type == '5', content, (int)
+                extractEntry(shell, ContainerFileSystem.toAbsolute(directory, name), type == '5', content, (int)
                         readOctal(head, 100, 8));
             }
         }
     }
 
-    private static void extract(Shell shell, String path, boolean directory, byte[] content, int mode)
+    private static void extractEntry(Shell shell, String path, boolean directory, byte[] content, int mode)
             throws FileException {
         if (directory) {
             FileCommands.createDirectories(shell, path);
         } else {
             FileCommands.createDirectories(shell, path.substring(0, Math.max(1, path.lastIndexOf('/'))));
-            shell.files().write(path, content, mode & 0777, shell.host().now());
+            shell.files().write(path, content, mode & 0777, shell.environment().now());
         }
     }
 
@@ -186,7 +187,7 @@ final class TarCommand {
         return content;
     }
 
-    private static String name(byte[] head) {
+    private static String entryName(byte[] head) {
         String prefix = readString(head, 345, 155);
         boolean ustar = readString(head, 257, 5).equals("ustar");
         return (ustar && !prefix.isEmpty() ? prefix + "/" : "") + readString(head, 0, MAX_NAME_LENGTH);

@@ -29,7 +29,7 @@ final class WordExpansion {
         List<String> all = new ArrayList<>();
         for (String word : words) {
             WordExpansion expansion = new WordExpansion(shell);
-            expansion.read(word, false);
+            expansion.expandWord(word, false);
             expansion.endWord();
             all.addAll(expansion.fields);
         }
@@ -39,7 +39,7 @@ final class WordExpansion {
     /** Expands a word into a single argument, without field splitting. */
     static String expandWithoutSplitting(Shell shell, String word) throws IOException, InterruptedException {
         WordExpansion expansion = new WordExpansion(shell);
-        expansion.read(word, true);
+        expansion.expandWord(word, true);
         return expansion.field.toString();
     }
 
@@ -59,7 +59,7 @@ final class WordExpansion {
         hasGlob = false;
     }
 
-    private void add(String text) {
+    private void appendText(String text) {
         field.append(text);
         fieldStarted = true;
     }
@@ -67,22 +67,22 @@ final class WordExpansion {
     /** Appends the result of an expansion. Outside quotes, blanks split it into separate arguments. */
     private void addSplit(String text, boolean whole) {
         if (whole) {
-            add(text);
+            appendText(text);
             return;
         }
         for (int i = 0; i < text.length(); i++) {
             if (Character.isWhitespace(text.charAt(i))) {
                 endWord();
             } else {
-                add(text.substring(i, i + 1));
+                appendText(text.substring(i, i + 1));
             }
         }
     }
 
-    private void read(String word, boolean whole) throws IOException, InterruptedException {
+    private void expandWord(String word, boolean whole) throws IOException, InterruptedException {
         if (word.equals("~") || word.startsWith("~/")) {
-            add(shell.variable("HOME"));
-            read(word.substring(1), whole);
+            appendText(shell.variable("HOME"));
+            expandWord(word.substring(1), whole);
             return;
         }
         int i = 0;
@@ -90,21 +90,21 @@ final class WordExpansion {
             char c = word.charAt(i);
             if (c == '\'') {
                 int end = ShellParser.quoteEnd(word, i, c);
-                add(word.substring(i + 1, end - 1));
+                appendText(word.substring(i + 1, end - 1));
                 i = end;
             } else if (c == '"') {
                 int end = quoteEnd(word, i);
-                add("");
+                appendText("");
                 expandQuoted(word.substring(i + 1, end - 1));
                 i = end;
             } else if (c == '\\' && i + 1 < word.length()) {
-                add(word.charAt(i + 1) == '\n' ? "" : word.substring(i + 1, i + 2));
+                appendText(word.charAt(i + 1) == '\n' ? "" : word.substring(i + 1, i + 2));
                 i += 2;
             } else if (c == '$' || c == '`') {
                 i = expandDollar(word, i, whole);
             } else {
                 hasGlob |= c == '*' || c == '?';
-                add(word.substring(i, ++i));
+                appendText(word.substring(i, ++i));
             }
         }
     }
@@ -114,12 +114,12 @@ final class WordExpansion {
         while (i < text.length()) {
             char c = text.charAt(i);
             if (c == '\\' && i + 1 < text.length() && "$`\"\\\n".indexOf(text.charAt(i + 1)) >= 0) {
-                add(text.charAt(i + 1) == '\n' ? "" : text.substring(i + 1, i + 2));
+                appendText(text.charAt(i + 1) == '\n' ? "" : text.substring(i + 1, i + 2));
                 i += 2;
             } else if (c == '$' || c == '`') {
                 i = expandDollar(text, i, true);
             } else {
-                add(text.substring(i, ++i));
+                appendText(text.substring(i, ++i));
             }
         }
     }
@@ -133,7 +133,7 @@ final class WordExpansion {
         }
         if (text.startsWith("$((", from)) {
             int end = bracketEnd(text, from + 1);
-            add(Long.toString(Arithmetic.evaluate(shell, text.substring(from + 3, end - 2))));
+            appendText(Long.toString(Arithmetic.evaluate(shell, text.substring(from + 3, end - 2))));
             return end;
         }
         if (text.startsWith("$(", from)) {
@@ -151,7 +151,7 @@ final class WordExpansion {
         }
         Matcher name = VARIABLE.matcher(text).region(from + 1, text.length());
         if (!name.lookingAt()) {
-            add("$");
+            appendText("$");
             return from + 1;
         }
         addSplit(shell.variable(name.group()), whole);

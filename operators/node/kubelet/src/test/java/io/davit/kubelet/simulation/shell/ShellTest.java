@@ -51,14 +51,14 @@ class ShellTest {
         }
 
         @Override
-        public List<String> resolve(String name) {
+        public List<String> resolveHost(String name) {
             return name.equals("web") ? List.of("10.0.0.1") : List.of();
         }
 
         @Override
-        public Page get(String server, int port, String path) throws IOException {
+        public HttpResult httpGet(String server, int port, String path) throws IOException {
             if (server.equals("web")) {
-                return new Page(path.equals("/") ? 200 : 404, "hello\n");
+                return new HttpResult(path.equals("/") ? 200 : 404, "hello\n");
             }
             throw new IOException("bad address '" + server + "'");
         }

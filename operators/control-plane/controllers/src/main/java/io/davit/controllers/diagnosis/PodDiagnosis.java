@@ -23,7 +23,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Explains why a pod does not start or keeps failing. */
-final class PodCauses {
+final class PodDiagnosis {
 
     private static final String CRASH_LOOP_BACK_OFF = "CrashLoopBackOff";
     private static final int EXIT_NOT_EXECUTABLE = 126;
@@ -37,13 +37,13 @@ final class PodCauses {
     /**
      * @param server the source of container logs
      */
-    PodCauses(ObjectSource cluster, ObjectSource.Server server, Pod pod) {
+    PodDiagnosis(ObjectSource cluster, ObjectSource.Server server, Pod pod) {
         this.cluster = cluster;
         this.server = server;
         this.pod = pod;
     }
 
-    List<String> all() {
+    List<String> findCauses() {
         String node = pod.getSpec().getNodeName();
         return node == null || node.isEmpty() ? schedulingCauses() : containerCauses();
     }
@@ -57,8 +57,8 @@ final class PodCauses {
                         PersistentVolumeClaim.class, pod.getMetadata().getNamespace(), name);
                 if (claim.isEmpty()) {
                     causes.add("PVC " + name + " does not exist");
-                } else if (!PvcCauses.waitsForFirstConsumer(claim.get(), cluster)) {
-                    PvcCauses.of(claim.get(), cluster)
+                } else if (!PvcDiagnosis.waitsForFirstConsumer(claim.get(), cluster)) {
+                    PvcDiagnosis.findCause(claim.get(), cluster)
                             .ifPresent(reason -> causes.add("PVC " + name + " is not bound: " + reason));
                 }
             }
@@ -77,7 +77,7 @@ final class PodCauses {
         PodStatus status = pod.getStatus();
         List<String> causes = Stream.concat(
                         status.getInitContainerStatuses().stream(), status.getContainerStatuses().stream())
-                .flatMap(each -> cause(each).stream())
+                .flatMap(each -> containerCause(each).stream())
                 .toList();
         if (!causes.isEmpty() || PodStates.isReady(pod) || "Succeeded".equals(status.getPhase())) {
             return causes;
@@ -89,7 +89,7 @@ final class PodCauses {
                         : status.getMessage());
     }
 
-    private Optional<String> cause(ContainerStatus status) {
+    private Optional<String> containerCause(ContainerStatus status) {
         String name = "container " + status.getName();
         ContainerStateWaiting waiting = status.getState().getWaiting();
         ContainerStateTerminated last = lastFailure(status);
@@ -162,7 +162,7 @@ final class PodCauses {
     static List<Symptom> conditions(Pod pod) {
         return pod.getStatus().getConditions().stream()
                 .filter(each -> "False".equals(each.getStatus()))
-                .map(PodCauses::toSymptom)
+                .map(PodDiagnosis::toSymptom)
                 .toList();
     }
 

@@ -15,16 +15,16 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 
 /** One benchmark run of an operator, in its own namespace. */
-final class Round {
+final class BenchmarkRound {
 
-    private static final int CHANGES = 50;
+    private static final int CHANGE_COUNT = 50;
     private static final long TIMEOUT = 10;
 
     private final Config config;
     private final String namespace;
     private final int resourceCount;
 
-    Round(Config config, String namespace, int resourceCount) {
+    BenchmarkRound(Config config, String namespace, int resourceCount) {
         this.config = config;
         this.namespace = namespace;
         this.resourceCount = resourceCount;
@@ -44,7 +44,7 @@ final class Round {
                     .forEach(number -> client.resource(parcel(number, "first")).create());
             Set<String> ready = ConcurrentHashMap.newKeySet();
             CountDownLatch all = new CountDownLatch(1);
-            long before = liveHeap();
+            long before = liveHeapBytes();
             try (var _ = client.resources(Parcel.class)
                     .inNamespace(namespace)
                     .watch(new ChangeHandler<Parcel>(parcel -> {
@@ -62,7 +62,7 @@ final class Round {
                     }
                     double seconds = (System.nanoTime() - startTime) / 1e9;
                     double reaction = measureLatency(client);
-                    double bytes = (liveHeap() - before) / (2.0 * resourceCount);
+                    double bytes = (liveHeapBytes() - before) / (2.0 * resourceCount);
                     return new Result(resourceCount / seconds, reaction, bytes);
                 }
             }
@@ -71,8 +71,8 @@ final class Round {
 
     /** Returns the median time from an update's response until the dependent's update is observed. */
     private double measureLatency(KubernetesClient client) throws InterruptedException {
-        double[] millis = new double[CHANGES];
-        for (int i = 0; i < CHANGES; i++) {
+        double[] millis = new double[CHANGE_COUNT];
+        for (int i = 0; i < CHANGE_COUNT; i++) {
             Parcel changed = parcel(i % resourceCount, "change-" + i);
             CountDownLatch seen = new CountDownLatch(1);
             try (var _ = client.configMaps()
@@ -92,7 +92,7 @@ final class Round {
             }
         }
         Arrays.sort(millis);
-        return millis[CHANGES / 2];
+        return millis[CHANGE_COUNT / 2];
     }
 
     private Parcel parcel(int number, String address) {
@@ -104,7 +104,7 @@ final class Round {
     }
 
     @SuppressWarnings("CallToSystemGC") // measures the live heap
-    private static long liveHeap() throws InterruptedException {
+    private static long liveHeapBytes() throws InterruptedException {
         Runtime runtime = Runtime.getRuntime();
         long min = Long.MAX_VALUE;
         for (int i = 0; i < 3; i++) {

@@ -11,13 +11,13 @@ import tools.jackson.databind.node.ObjectNode;
  *
  * <p>It avoids changes after which Kubernetes may choose between distinguishable pods at random, such as lowering only the parallelism of an Indexed Job.
  */
-final class Sequence {
+final class ScenarioGenerator {
 
     /** Of the workload and of the Service. */
     static final String NAME = "web";
 
     private static final List<Kind> WORKLOADS = List.of(Kind.Deployment, Kind.StatefulSet, Kind.DaemonSet, Kind.Job);
-    private static final int CHANGES = 8;
+    private static final int CHANGE_COUNT = 8;
     private static final int UNTIL_DONE = 12;
 
     private final SplittableRandom random;
@@ -30,7 +30,7 @@ final class Sequence {
     private boolean paused;
     private int historyLimit;
 
-    private Sequence(long seed) {
+    private ScenarioGenerator(long seed) {
         random = new SplittableRandom(seed);
         kind = WORKLOADS.get(Math.floorMod(seed, WORKLOADS.size()));
         hasService = oneIn(3);
@@ -38,14 +38,14 @@ final class Sequence {
         hasClaims = oneIn(3);
     }
 
-    static List<Step> of(long seed) {
-        return new Sequence(seed).generate();
+    static List<Step> generateSteps(long seed) {
+        return new ScenarioGenerator(seed).generate();
     }
 
     /** Two pools of interchangeable nodes. The second is tainted. */
     static List<ObjectNode> nodes() {
         return List.of("a1", "a2", "a3", "b1", "b2").stream()
-                .map(name -> Json.of(
+                .map(name -> Json.parseFormatted(
                         "{'metadata': {'name': 'node-%s', 'labels': {'pool': '%s'}}, 'spec': {'taints': [%s]}}",
                         name, name.charAt(0), name.startsWith("b") ? "{'key': 'b', 'effect': 'NoSchedule'}" : ""))
                 .toList();
@@ -55,9 +55,9 @@ final class Sequence {
         if (hasService) {
             createService();
         }
-        create(newTemplate());
+        createWorkload(newTemplate());
         steps.add(new Step.Sync(oneIn(4) ? 1 : UNTIL_DONE));
-        for (int i = 0; i < CHANGES; i++) {
+        for (int i = 0; i < CHANGE_COUNT; i++) {
             addRandomChange();
         }
         steps.add(new Step.Sync(UNTIL_DONE));
@@ -71,26 +71,29 @@ final class Sequence {
                 if (kind == Kind.Job) {
                     onPod(pick(PodEvent.SUCCEEDS, PodEvent.SUCCEEDS, PodEvent.FAILS, PodEvent.FAILS_WITH_42));
                 } else {
-                    patch(Json.of("{'template': %s}", nextTemplate()));
+                    patchSpec(Json.parseFormatted("{'template': %s}", nextTemplate()));
                 }
             }
-            case 5 -> patch(kind == Kind.Job ? togglePause() : strategy());
+            case 5 -> patchSpec(kind == Kind.Job ? togglePause() : randomStrategy());
             // Kubernetes deletes the ReplicaSet that it has just scaled up if a paused Deployment keeps no history.
             case 6 ->
-                patch(kind == Kind.Job || (kind == Kind.Deployment && historyLimit > 0) ? togglePause() : strategy());
+                patchSpec(
+                        kind == Kind.Job || (kind == Kind.Deployment && historyLimit > 0)
+                                ? togglePause()
+                                : randomStrategy());
             case 7, 8 -> onPod(pick(PodEvent.values()));
             case 9, 10, 11 -> steps.add(new Step.Sync(pick(1, 1, 2, UNTIL_DONE)));
-            case 12 -> recreate();
+            case 12 -> recreateWorkload();
             default -> changeService();
         }
     }
 
-    private void create(ObjectNode template) {
+    private void createWorkload(ObjectNode template) {
         paused = kind == Kind.Job && oneIn(6);
-        ObjectNode spec = kind == Kind.Job ? jobSpec() : strategy();
+        ObjectNode spec = kind == Kind.Job ? jobSpec() : randomStrategy();
         if (kind != Kind.Job) {
-            spec.setAll(
-                    Json.of("{'selector': {'matchLabels': {'app': 'web'}}, 'minReadySeconds': %d}", pick(0, 0, 3600)));
+            spec.setAll(Json.parseFormatted(
+                    "{'selector': {'matchLabels': {'app': 'web'}}, 'minReadySeconds': %d}", pick(0, 0, 3600)));
             historyLimit = kind == Kind.DaemonSet ? 10 : pick(0, 1, 10);
             spec.put("revisionHistoryLimit", historyLimit);
         }
@@ -100,7 +103,7 @@ final class Sequence {
             spec.setAll(statefulSetSpec());
         }
         spec.set("template", template);
-        ObjectNode workload = Json.of("{'metadata': {'name': '%s'}, 'spec': %s}", NAME, spec);
+        ObjectNode workload = Json.parseFormatted("{'metadata': {'name': '%s'}, 'spec': %s}", NAME, spec);
         if (kind == Kind.DaemonSet) {
             // Kubernetes takes an adopted pod for up to date if its template generation happens to be the same.
             workload.withObject("/metadata/annotations")
@@ -110,11 +113,11 @@ final class Sequence {
     }
 
     private ObjectNode statefulSetSpec() {
-        ObjectNode spec = Json.of(
+        ObjectNode spec = Json.parseFormatted(
                 "{'serviceName': '%s', 'replicas': %d, 'podManagementPolicy': '%s'}",
                 NAME, random.nextInt(1, 4), pick("OrderedReady", "Parallel"));
         if (hasClaims) {
-            spec.setAll(Json.of("""
+            spec.setAll(Json.parseFormatted("""
                     {'persistentVolumeClaimRetentionPolicy': {'whenDeleted': '%s', 'whenScaled': '%s'},
                      'volumeClaimTemplates': [{'metadata': {'name': 'data'}, 'spec':
                        {'storageClassName': '', 'accessModes': ['ReadWriteOnce'], 'resources': {'requests': {'storage': '1Gi'}}}}]}
@@ -124,7 +127,7 @@ final class Sequence {
     }
 
     private ObjectNode jobSpec() {
-        ObjectNode spec = Json.of(
+        ObjectNode spec = Json.parseFormatted(
                 "{'parallelism': %d, 'backoffLimit': %d, 'suspend': %s}", random.nextInt(1, 4), pick(1, 3, 6), paused);
         if (indexed || !oneIn(3)) {
             spec.put("completions", random.nextInt(2, 6));
@@ -135,14 +138,16 @@ final class Sequence {
                 spec.put("backoffLimitPerIndex", pick(0, 1)).put("maxFailedIndexes", 1);
             }
             if (oneIn(4)) {
-                spec.set("successPolicy", Json.of("{'rules': [{'succeededCount': 1, 'succeededIndexes': '0'}]}"));
+                spec.set(
+                        "successPolicy",
+                        Json.parseFormatted("{'rules': [{'succeededCount': 1, 'succeededIndexes': '0'}]}"));
             }
         }
         if (oneIn(3)) {
             String action = pick("Ignore", spec.has("backoffLimitPerIndex") ? "FailIndex" : "Count", "FailJob");
             spec.set(
                     "podFailurePolicy",
-                    Json.of(
+                    Json.parseFormatted(
                             "{'rules': [{'action': '%s', 'onExitCodes': {'operator': 'In', 'values': [42]}}]}",
                             action));
         } else if (oneIn(3)) {
@@ -155,29 +160,29 @@ final class Sequence {
         int size = random.nextInt(0, 5);
         switch (kind) {
             case Job ->
-                patch(
+                patchSpec(
                         indexed
-                                ? Json.of("{'completions': %d, 'parallelism': %d}", size + 1, size + 1)
-                                : Json.of("{'parallelism': %d}", size));
+                                ? Json.parseFormatted("{'completions': %d, 'parallelism': %d}", size + 1, size + 1)
+                                : Json.parseFormatted("{'parallelism': %d}", size));
             case DaemonSet -> onPod(pick(PodEvent.values()));
             default ->
-                patch(
+                patchSpec(
                         kind == Kind.StatefulSet && oneIn(4)
-                                ? Json.of("{'ordinals': {'start': %d}}", size % 3)
-                                : Json.of("{'replicas': %d}", size));
+                                ? Json.parseFormatted("{'ordinals': {'start': %d}}", size % 3)
+                                : Json.parseFormatted("{'replicas': %d}", size));
         }
     }
 
     private ObjectNode togglePause() {
         paused = !paused;
-        return Json.of("{'%s': %s}", kind == Kind.Job ? "suspend" : "paused", paused);
+        return Json.parseFormatted("{'%s': %s}", kind == Kind.Job ? "suspend" : "paused", paused);
     }
 
-    private ObjectNode strategy() {
+    private ObjectNode randomStrategy() {
         String field = kind == Kind.Deployment ? "strategy" : "updateStrategy";
         if (oneIn(4)) {
             String type = kind == Kind.Deployment ? "Recreate" : "OnDelete";
-            return Json.of("{'%s': {'type': '%s', 'rollingUpdate': null}}", field, type);
+            return Json.parseFormatted("{'%s': {'type': '%s', 'rollingUpdate': null}}", field, type);
         }
         String amount = pick("1", "1", "2", "'25%'", "'50%'");
         String limits = "'maxSurge': %s, 'maxUnavailable': %s";
@@ -187,7 +192,7 @@ final class Sequence {
                         limits.formatted(amount, 0),
                         limits.formatted(0, amount),
                         limits.formatted(amount, kind == Kind.Deployment ? 1 : 0));
-        return Json.of("{'%s': {'type': 'RollingUpdate', 'rollingUpdate': {%s}}}", field, rollingUpdate);
+        return Json.parseFormatted("{'%s': {'type': 'RollingUpdate', 'rollingUpdate': {%s}}}", field, rollingUpdate);
     }
 
     /** A new template, or a rollback. */
@@ -202,7 +207,7 @@ final class Sequence {
                 ? "'nodeSelector': {'pool': '%s'}, 'tolerations': [%s]"
                         .formatted(oneIn(5) ? "b" : "a", oneIn(5) ? "" : "{'key': 'b', 'operator': 'Exists'}")
                 : "'nodeName': 'node-a1'";
-        ObjectNode template = Json.of("""
+        ObjectNode template = Json.parseFormatted("""
                 {'metadata': {'labels': {'app': 'web'}},
                  'spec': {'schedulerName': 'none', 'automountServiceAccountToken': false, 'restartPolicy': '%s', %s,
                    'containers': [{'name': 'app', 'image': '%s', 'ports': [{'name': '%s', 'containerPort': 8080}]}]}}
@@ -211,26 +216,26 @@ final class Sequence {
         return template;
     }
 
-    private void recreate() {
+    private void recreateWorkload() {
         String policy = pick("Background", "Foreground", "Orphan");
-        steps.add(new Step.Request("DELETE", kind, Json.of("{'propagationPolicy': '%s'}", policy)));
+        steps.add(new Step.Request("DELETE", kind, Json.parseFormatted("{'propagationPolicy': '%s'}", policy)));
         // While the name of one pod is taken, Kubernetes creates none with a higher ordinal.
         if (policy.equals("Foreground") || oneIn(2) || (kind == Kind.StatefulSet && policy.equals("Background"))) {
             steps.add(new Step.Sync(UNTIL_DONE));
         }
-        create(oneIn(2) ? templates.getLast() : newTemplate());
+        createWorkload(oneIn(2) ? templates.getLast() : newTemplate());
     }
 
     private void createService() {
-        ObjectNode spec = Json.of("{'selector': {'app': 'web'}, 'ports': %s}", ports());
+        ObjectNode spec = Json.parseFormatted("{'selector': {'app': 'web'}, 'ports': %s}", randomPorts());
         if (oneIn(3)) {
             spec.put("clusterIP", "None");
         }
         steps.add(new Step.Request(
-                "POST", Kind.Service, Json.of("{'metadata': {'name': '%s'}, 'spec': %s}", NAME, spec)));
+                "POST", Kind.Service, Json.parseFormatted("{'metadata': {'name': '%s'}, 'spec': %s}", NAME, spec)));
     }
 
-    private String ports() {
+    private String randomPorts() {
         String named = "{'name': 'a', 'port': 80, 'targetPort': 'http'}";
         String numbered = "{'name': 'b', 'port': 81, 'targetPort': 9090}";
         return "[" + pick(named, named, numbered, named + ", " + numbered) + "]";
@@ -239,29 +244,30 @@ final class Sequence {
     private void changeService() {
         if (oneIn(5)) {
             String policy = pick("Background", "Foreground", "Orphan");
-            steps.add(new Step.Request("DELETE", Kind.Service, Json.of("{'propagationPolicy': '%s'}", policy)));
+            steps.add(new Step.Request(
+                    "DELETE", Kind.Service, Json.parseFormatted("{'propagationPolicy': '%s'}", policy)));
             // Kubernetes stops updating the slices of a Service that finds an orphaned one.
-            steps.add(new Step.Request("DELETE", Kind.EndpointSlice, Json.of("{}")));
+            steps.add(new Step.Request("DELETE", Kind.EndpointSlice, Json.parseFormatted("{}")));
             createService();
             return;
         }
         ObjectNode patch = pick(
-                Json.of("{'spec': {'ports': %s}}", ports()),
-                Json.of("{'spec': {'publishNotReadyAddresses': %s}}", !oneIn(4)),
-                Json.of("{'spec': {'selector': %s}}", pick("{'app': 'web'}", "{'app': 'other'}", "null")),
-                Json.of("{'metadata': {'labels': {'tier': %s}}}", pick("'front'", "null")));
+                Json.parseFormatted("{'spec': {'ports': %s}}", randomPorts()),
+                Json.parseFormatted("{'spec': {'publishNotReadyAddresses': %s}}", !oneIn(4)),
+                Json.parseFormatted("{'spec': {'selector': %s}}", pick("{'app': 'web'}", "{'app': 'other'}", "null")),
+                Json.parseFormatted("{'metadata': {'labels': {'tier': %s}}}", pick("'front'", "null")));
         steps.add(new Step.Request("PATCH", Kind.Service, patch));
     }
 
-    private void patch(ObjectNode spec) {
-        steps.add(new Step.Request("PATCH", kind, Json.of("{'spec': %s}", spec)));
+    private void patchSpec(ObjectNode spec) {
+        steps.add(new Step.Request("PATCH", kind, Json.parseFormatted("{'spec': %s}", spec)));
     }
 
     private void onPod(PodEvent event) {
         steps.add(new Step.OnPod(event, random.nextInt(60)));
         if (kind == Kind.StatefulSet && event == PodEvent.LOSES_ITS_LABEL) {
             // While the name of one pod is taken, Kubernetes does not manage those with higher ordinals.
-            steps.add(new Step.Request("DELETE", Kind.Pod, Json.of("{'gracePeriodSeconds': 0}")));
+            steps.add(new Step.Request("DELETE", Kind.Pod, Json.parseFormatted("{'gracePeriodSeconds': 0}")));
         }
     }
 

@@ -10,14 +10,14 @@ import java.util.List;
 import java.util.Optional;
 
 /** Explains why a PVC is not bound. */
-final class PvcCauses {
+final class PvcDiagnosis {
 
     private static final String NO_PROVISIONER = "kubernetes.io/no-provisioner";
 
-    private PvcCauses() {}
+    private PvcDiagnosis() {}
 
     /** Returns the cause, or empty if the PVC is bound. */
-    static Optional<String> of(PersistentVolumeClaim claim, ObjectSource cluster) {
+    static Optional<String> findCause(PersistentVolumeClaim claim, ObjectSource cluster) {
         String phase = claim.getStatus() == null ? null : claim.getStatus().getPhase();
         if ("Bound".equals(phase)) {
             return Optional.empty();
@@ -29,7 +29,7 @@ final class PvcCauses {
         String name = claim.getSpec().getStorageClassName();
         if (name == null) {
             return Optional.of("it names no storage class, and "
-                    + (classes.stream().anyMatch(PersistentVolumeController::isDefault)
+                    + (classes.stream().anyMatch(PersistentVolumeController::isDefaultClass)
                             ? "the default one has not been set yet"
                             : "none is the default"));
         }
@@ -39,7 +39,7 @@ final class PvcCauses {
         return Optional.of(classes.stream()
                 .filter(each -> each.getMetadata().getName().equals(name))
                 .findFirst()
-                .map(PvcCauses::pendingReason)
+                .map(PvcDiagnosis::pendingReason)
                 .orElseGet(() -> "there is no storage class " + name + describeClasses(classes)));
     }
 

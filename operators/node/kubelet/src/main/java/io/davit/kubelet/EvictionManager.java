@@ -17,7 +17,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
 
 /** Evicts pods under node pressure, and preempts pods for critical ones. */
-final class Evictions {
+final class EvictionManager {
 
     /** The delay before each eviction. It gives the node time to reclaim resources. */
     private static final Duration EVICTION_DELAY = Duration.ofSeconds(10);
@@ -30,7 +30,7 @@ final class Evictions {
     private final PodIpAllocator ipAllocator;
     private final Supplier<ResourceUsage> usage;
 
-    Evictions(
+    EvictionManager(
             Cache<Pod> pods,
             PodSynchronizer podSynchronizer,
             PodIpAllocator ipAllocator,
@@ -66,14 +66,14 @@ final class Evictions {
         if (!CriticalPods.isCritical(rejected) || missing.isEmpty()) {
             return false;
         }
-        List<Pod> victims = CriticalPodPreemption.victims(
+        List<Pod> victims = CriticalPodPreemption.selectVictims(
                 rejected, missing, evictablePods(rejected.getSpec().getNodeName()));
         victims.forEach(victim -> terminate(victim, CriticalPodPreemption.terminationReason()));
         return !victims.isEmpty();
     }
 
     private void terminate(Pod pod, TerminationReason reason) {
-        podSynchronizer.terminate(pod, ipAllocator.of(pod), reason);
+        podSynchronizer.terminate(pod, ipAllocator.allocate(pod), reason);
     }
 
     /** Returns the node's active pods that can be evicted. */

@@ -26,7 +26,7 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** Logs, exec, attach, port forwarding and usage of real containers. */
-final class CriAccess implements PodAccess {
+final class CriPodAccess implements PodAccess {
 
     /** The shortest window for CPU rates; shorter ones are too noisy. */
     private static final Duration MIN_WINDOW = Duration.ofSeconds(1);
@@ -40,31 +40,32 @@ final class CriAccess implements PodAccess {
     private @Nullable ResourceUsage usage;
     private Instant lastSampleTime = Instant.EPOCH;
 
-    CriAccess(CriClient cri, InstantSource clock) {
+    CriPodAccess(CriClient cri, InstantSource clock) {
         this.cri = cri;
         this.streaming = new StreamingClient(cri);
         this.clock = clock;
     }
 
     @Override
-    public void streamLogs(ContainerInstance run, LogConsumer lines) throws IOException, InterruptedException {
-        Optional<CriClient.ContainerDetails> details = cri.containerStatus(CriRuntime.stripRuntimePrefix(run.id()));
+    public void streamLogs(ContainerInstance instance, LogConsumer lines) throws IOException, InterruptedException {
+        Optional<CriClient.ContainerDetails> details =
+                cri.containerStatus(CriRuntime.stripRuntimePrefix(instance.id()));
         if (details.isPresent()) {
             new CriLogFile(details.get().log()).read(lines);
         }
     }
 
     @Override
-    public int exec(ContainerInstance run, List<String> command, ExecStreams streams) throws IOException {
-        return streaming.exec(CriRuntime.stripRuntimePrefix(run.id()), command, streams);
+    public int exec(ContainerInstance instance, List<String> command, ExecStreams streams) throws IOException {
+        return streaming.exec(CriRuntime.stripRuntimePrefix(instance.id()), command, streams);
     }
 
     @Override
-    public void attach(ContainerInstance run, ExecStreams streams, LogConsumer printed) throws IOException {
+    public void attach(ContainerInstance instance, ExecStreams streams, LogConsumer printed) throws IOException {
         streaming.attach(
-                CriRuntime.stripRuntimePrefix(run.id()),
+                CriRuntime.stripRuntimePrefix(instance.id()),
                 streams,
-                Boolean.TRUE.equals(run.container().getStdin()));
+                Boolean.TRUE.equals(instance.container().getStdin()));
     }
 
     @Override
@@ -74,7 +75,7 @@ final class CriAccess implements PodAccess {
                     .filter(CriClient.SandboxItem::ready)
                     .findFirst()
                     .orElseThrow(() -> new ConnectException("the pod has no sandbox"));
-            streaming.forward(sandbox.id(), port, in, out);
+            streaming.portForward(sandbox.id(), port, in, out);
         } catch (CriException e) {
             throw new IOException(e.getMessage(), e);
         }
@@ -86,7 +87,7 @@ final class CriAccess implements PodAccess {
         Instant now = clock.instant();
         if (usage == null || now.isAfter(lastSampleTime.plus(MIN_WINDOW))) {
             Map<String, CriClient.ContainerStats> current = new HashMap<>();
-            cri.stats().forEach(each -> current.put(each.id(), each));
+            cri.listContainerStats().forEach(each -> current.put(each.id(), each));
             current.put(
                     NODE_SAMPLE_KEY,
                     new CriClient.ContainerStats(
@@ -105,27 +106,27 @@ final class CriAccess implements PodAccess {
             implements ResourceUsage {
 
         @Override
-        public Amount of(Pod pod, Container container) {
+        public Usage containerUsage(Pod pod, Container container) {
             return PodContainers.status(pod, container.getName())
                     .filter(status -> status.getState().getRunning() != null)
-                    .flatMap(status -> of(
+                    .flatMap(status -> usageOf(
                             CriRuntime.stripRuntimePrefix(status.getContainerID()),
                             Instant.parse(status.getState().getRunning().getStartedAt())))
-                    .orElse(new Amount(0, 0));
+                    .orElse(new Usage(0, 0));
         }
 
         @Override
-        public Optional<Amount> ofNode() {
-            return of(NODE_SAMPLE_KEY, HostInfo.bootTime());
+        public Optional<Usage> nodeUsage() {
+            return usageOf(NODE_SAMPLE_KEY, HostInfo.bootTime());
         }
 
-        private Optional<Amount> of(String id, Instant started) {
+        private Optional<Usage> usageOf(String id, Instant started) {
             return Optional.ofNullable(after.get(id)).map(last -> {
                 CriClient.ContainerStats first =
                         before.getOrDefault(id, new CriClient.ContainerStats(id, started, 0, 0));
                 long millis = Math.max(
                         1, Duration.between(first.timestamp(), last.timestamp()).toMillis());
-                return new Amount(
+                return new Usage(
                         (long) (Math.max(0, last.cpuNanos() - first.cpuNanos()) * 1_000.0 / millis),
                         last.workingSetBytes(),
                         last.cpuNanos());

@@ -8,7 +8,7 @@ import java.time.Duration;
  * @param unneededTime how long a node must be unneeded before it is removed
  * @param delayAfterAdd how long scale-down is suspended after a scale-up
  */
-public record ScaleDownTimes(Duration unneededTime, Duration delayAfterAdd) {
+public record ScaleDownDelays(Duration unneededTime, Duration delayAfterAdd) {
 
-    public static final ScaleDownTimes DEFAULT = new ScaleDownTimes(Duration.ofMinutes(10), Duration.ofMinutes(10));
+    public static final ScaleDownDelays DEFAULT = new ScaleDownDelays(Duration.ofMinutes(10), Duration.ofMinutes(10));
 }

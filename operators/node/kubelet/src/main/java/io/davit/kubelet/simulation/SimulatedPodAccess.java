@@ -36,7 +36,7 @@ import java.util.stream.Stream;
 /**
  * Provides logs, exec, attach and port forwarding for simulated containers, based on their pods' specs and annotations.
  */
-final class SimulatedAccess implements PodAccess {
+final class SimulatedPodAccess implements PodAccess {
 
     /** The time span of a long log that is held in memory at once. */
     private static final Duration BATCH_SPAN = Duration.ofHours(1);
@@ -50,7 +50,7 @@ final class SimulatedAccess implements PodAccess {
     /**
      * @param onExit receives the exit code of a container's main process
      */
-    SimulatedAccess(ClusterView cluster, ObjIntConsumer<ContainerInstance> onExit) {
+    SimulatedPodAccess(ClusterView cluster, ObjIntConsumer<ContainerInstance> onExit) {
         this.cluster = cluster;
         this.onExit = onExit;
         this.files = new PodFiles(cluster);
@@ -58,25 +58,28 @@ final class SimulatedAccess implements PodAccess {
     }
 
     @Override
-    public void streamLogs(ContainerInstance run, LogConsumer lines) throws IOException, InterruptedException {
-        List<String> command = MainProcess.of(run.container());
-        if (SimulatedLog.hasCustomLog(run) || MainProcess.isInteractive(run.container()) || !Shell.supports(command)) {
-            writeLog(run, lines);
+    public void streamLogs(ContainerInstance instance, LogConsumer lines) throws IOException, InterruptedException {
+        List<String> command = MainProcess.commandOf(instance.container());
+        if (SimulatedLog.hasCustomLog(instance)
+                || MainProcess.isInteractive(instance.container())
+                || !Shell.supports(command)) {
+            writeLog(instance, lines);
         } else {
-            replay(run, command, lines);
+            replayCommand(instance, command, lines);
         }
     }
 
-    private void writeLog(ContainerInstance run, LogConsumer lines) throws IOException, InterruptedException {
-        SimulatedLog simulatedLog = SimulatedLog.of(run);
-        Instant before = run.startedAt().minusNanos(1);
+    private void writeLog(ContainerInstance instance, LogConsumer lines) throws IOException, InterruptedException {
+        SimulatedLog simulatedLog = SimulatedLog.of(instance);
+        Instant before = instance.startedAt().minusNanos(1);
         Instant writtenUntil = lines.since().isAfter(before) ? lines.since().minusNanos(1) : before;
         for (Optional<Instant> until = lines.nextCutoff(); until.isPresent(); until = lines.nextCutoff()) {
             while (writtenUntil.isBefore(until.get())) {
                 Instant from = writtenUntil;
                 Instant to = from.plus(BATCH_SPAN).isBefore(until.get()) ? from.plus(BATCH_SPAN) : until.get();
                 List<SimulatedLog.Line> next = Stream.concat(
-                                simulatedLog.between(from, to).stream(), servers.accessLog(run.id(), from, to).stream())
+                                simulatedLog.linesBetween(from, to).stream(),
+                                servers.accessLog(instance.id(), from, to).stream())
                         .sorted(SimulatedLog.BY_TIME)
                         .toList();
                 for (SimulatedLog.Line line : next) {
@@ -87,15 +90,16 @@ final class SimulatedAccess implements PodAccess {
         }
     }
 
-    private void replay(ContainerInstance run, List<String> command, LogConsumer lines)
+    private void replayCommand(ContainerInstance instance, List<String> command, LogConsumer lines)
             throws IOException, InterruptedException {
-        CommandReplay replay = new CommandReplay(network(run), lines, run.startedAt());
+        CommandReplay replay = new CommandReplay(network(instance), lines, instance.startedAt());
         try {
-            replay.advanceTo(run.startedAt());
+            replay.advanceTo(instance.startedAt());
             ExecStreams streams =
                     new ExecStreams(InputStream.nullInputStream(), replay, replay, false, () -> Size.DEFAULT);
             files.withTransientFiles(
-                    run, system -> shell(run, system, replay, streams).exec(command));
+                    instance,
+                    system -> newShell(instance, system, replay, streams).exec(command));
             replay.close();
             replay.advanceTo(Instant.MAX);
         } catch (CommandReplay.ReplayStoppedException e) {
@@ -110,40 +114,44 @@ final class SimulatedAccess implements PodAccess {
         return new SimulatedUsage(cluster.pods());
     }
 
-    private Shell shell(
-            ContainerInstance run, ContainerFileSystem system, ShellEnvironment shellEnvironment, ExecStreams streams) {
-        Map<String, String> environment = variables(run.pod(), run.container());
-        String directory = Objects.requireNonNullElse(run.container().getWorkingDir(), "/");
+    private Shell newShell(
+            ContainerInstance instance,
+            ContainerFileSystem system,
+            ShellEnvironment shellEnvironment,
+            ExecStreams streams) {
+        Map<String, String> environment = environmentVariables(instance.pod(), instance.container());
+        String directory = Objects.requireNonNullElse(instance.container().getWorkingDir(), "/");
         return new Shell(environment, directory, system, shellEnvironment, streams);
     }
 
     @Override
-    public int exec(ContainerInstance run, List<String> command, ExecStreams streams)
+    public int exec(ContainerInstance instance, List<String> command, ExecStreams streams)
             throws IOException, InterruptedException {
-        return shell(run, files.of(run), network(run), streams).exec(command);
+        return newShell(instance, files.fileSystemOf(instance), network(instance), streams)
+                .exec(command);
     }
 
-    private SimulatedNetwork network(ContainerInstance run) {
-        return new SimulatedNetwork(cluster, servers, endpointSelector, run.pod());
+    private SimulatedNetwork network(ContainerInstance instance) {
+        return new SimulatedNetwork(cluster, servers, endpointSelector, instance.pod());
     }
 
     @Override
-    public void attach(ContainerInstance run, ExecStreams streams, LogConsumer printed)
+    public void attach(ContainerInstance instance, ExecStreams streams, LogConsumer printed)
             throws IOException, InterruptedException {
-        List<String> command = MainProcess.of(run.container());
-        if (!MainProcess.isInteractive(run.container()) || !Shell.supports(command)) {
-            streamLogs(run, printed);
+        List<String> command = MainProcess.commandOf(instance.container());
+        if (!MainProcess.isInteractive(instance.container()) || !Shell.supports(command)) {
+            streamLogs(instance, printed);
             return;
         }
         int code = 0;
-        boolean finished = Boolean.TRUE.equals(run.container().getStdinOnce());
+        boolean finished = Boolean.TRUE.equals(instance.container().getStdinOnce());
         try {
-            code = exec(run, command, streams);
+            code = exec(instance, command, streams);
             finished = true;
         } finally {
             if (finished) {
-                onExit.accept(run, code);
-                cluster.requeue(run.pod());
+                onExit.accept(instance, code);
+                cluster.requeue(instance.pod());
             }
         }
     }
@@ -157,11 +165,11 @@ final class SimulatedAccess implements PodAccess {
                     "failed to connect to localhost:%d inside pod: dial tcp4 127.0.0.1:%d: connect: connection refused"
                             .formatted(port, port));
         }
-        HttpConnectionHandler.serve(in, out, path -> servers.get(pod, port, path));
+        HttpConnectionHandler.serve(in, out, path -> servers.httpGet(pod, port, path));
     }
 
     /** Returns the environment: the image's variables, then the container's. */
-    private Map<String, String> variables(Pod pod, Container container) {
+    private Map<String, String> environmentVariables(Pod pod, Container container) {
         ClusterClient api = cluster.api(pod.getSpec().getNodeName());
         List<Service> services = new ArrayList<>();
         api.get(Service.class, "default", "kubernetes").ifPresent(services::add);

@@ -22,12 +22,12 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 
 /** The policies of a large installation: all built-in ones, and many team policies for pods or custom resources. */
-final class ManyPolicies {
+final class PolicyFixtures {
 
     /** The number of built-in policies that match pods. */
     static final int BUILT_IN_POD_POLICIES = 11;
 
-    private ManyPolicies() {}
+    private PolicyFixtures() {}
 
     /**
      * Returns a webhook whose policies only warn, because the benchmark's pod violates some of them.

@@ -8,13 +8,13 @@ import java.util.List;
 import java.util.Objects;
 
 /** Explains why a node accepts no pods or evicts its pods. */
-final class NodeCauses {
+final class NodeDiagnosis {
 
     private static final String READY = "Ready";
 
-    private NodeCauses() {}
+    private NodeDiagnosis() {}
 
-    static List<String> of(Node node) {
+    static List<String> findCauses(Node node) {
         List<String> causes = new ArrayList<>();
         List<NodeCondition> conditions = abnormalConditions(node);
         if (node.getStatus().getConditions().stream()

@@ -21,7 +21,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Files that users hand to {@code davit up} are read as editors and shells save them. */
-class SavedFilesTest {
+class ConfigFileEncodingTest {
 
     private static final String SCHEDULERS = """
             apiVersion: kubescheduler.config.k8s.io/v1
