@@ -61,15 +61,15 @@ class ArchitectureTest {
     static final ArchRule reactorStaysAtTheEdge = noClasses()
             .that()
             .resideOutsideOfPackages(
-                    Module.APISERVER.packages(),
-                    Module.CONSOLE.packages(),
-                    Module.BENCH.packages(),
+                    Module.APISERVER.packagePattern(),
+                    Module.CONSOLE.packagePattern(),
+                    Module.BENCH.packagePattern(),
                     "io.davit.operator.runtime.connection..",
                     "io.davit.app.local..",
                     "io.davit.loadbalancer.http..",
                     "io.davit.kubelet.server..",
                     "io.davit.kubelet.simulation.http..",
-                    Module.GRPC.packages())
+                    Module.GRPC.packagePattern())
             .should()
             .dependOnClassesThat()
             .resideInAnyPackage("reactor..", "org.reactivestreams..", "io.netty..")
@@ -103,24 +103,24 @@ class ArchitectureTest {
     @ArchTest
     static final ArchRule onlyBackupVerificationUsesTheServer = noClasses()
             .that()
-            .resideInAPackage(Module.BACKUP.packages())
+            .resideInAPackage(Module.BACKUP.packagePattern())
             .and()
             .resideOutsideOfPackage("io.davit.backup.verification..")
             .should()
             .dependOnClassesThat()
-            .resideInAnyPackage(Module.APISERVER.packages(), Module.REGISTRY.packages())
+            .resideInAnyPackage(Module.APISERVER.packagePattern(), Module.REGISTRY.packagePattern())
             .because("a backup is restored into an API server of its own; the operator itself runs on any cluster");
 
     @ArchTest
     static final ArchRule bundledOperatorsUseOnlyPublicApi = noClasses()
             .that()
             .resideInAnyPackage(
-                    Module.BACKUP.packages(),
-                    Module.ETCD_SNAPSHOT.packages(),
-                    Module.HPA.packages(),
-                    Module.LOCATIONS.packages(),
-                    Module.REPOSITORY.packages(),
-                    Module.ADMISSION_WEBHOOKS.packages())
+                    Module.BACKUP.packagePattern(),
+                    Module.ETCD_SNAPSHOT.packagePattern(),
+                    Module.HPA.packagePattern(),
+                    Module.LOCATIONS.packagePattern(),
+                    Module.REPOSITORY.packagePattern(),
+                    Module.ADMISSION_WEBHOOKS.packagePattern())
             .should()
             .dependOnClassesThat(areInternalToTheSdk())
             .because("what Davit's own operators need, users' operators need too");
@@ -139,9 +139,9 @@ class ArchitectureTest {
             .resideOutsideOfPackages(
                     // Its Pattern is made of constants: names have fixed forms.
                     "io.davit.model.name..",
-                    Module.BENCH.packages(),
-                    Module.APPLICATION.packages(),
-                    Module.TEST.packages())
+                    Module.BENCH.packagePattern(),
+                    Module.APPLICATION.packagePattern(),
+                    Module.TEST.packagePattern())
             .should()
             .callMethodWhere(compilesAPatternAtRunTime())
             .because(
@@ -164,7 +164,7 @@ class ArchitectureTest {
     @ArchTest
     static final ArchRule onlyTheApplicationUsesPicocli = noClasses()
             .that()
-            .resideOutsideOfPackages(Module.APPLICATION.packages())
+            .resideOutsideOfPackages(Module.APPLICATION.packagePattern())
             .should()
             .dependOnClassesThat()
             .resideInAnyPackage("picocli..")
@@ -179,7 +179,7 @@ class ArchitectureTest {
             throw new UncheckedIOException(e);
         }
         return JavaClass.Predicates.resideInAnyPackage(
-                        Module.OPERATOR.packages(), "io.davit.operator.plan..", Module.WEBHOOK.packages())
+                        Module.OPERATOR.packagePattern(), "io.davit.operator.plan..", Module.WEBHOOK.packagePattern())
                 .and(DescribedPredicate.describe(
                         "are not public API",
                         type -> !published.contains(type.getName())
@@ -190,7 +190,7 @@ class ArchitectureTest {
     /** The packages of these modules and of the clients' half, for rules about the server's. */
     private static String[] outsideOf(Module... others) {
         return Stream.concat(Stream.of(others), Stream.of(Module.values()).filter(Module::isClient))
-                .map(Module::packages)
+                .map(Module::packagePattern)
                 .toArray(String[]::new);
     }
 
@@ -200,7 +200,7 @@ class ArchitectureTest {
 
             @Override
             public void check(JavaClass item, ConditionEvents events) {
-                cycles.add(item);
+                cycles.addDependencies(item);
             }
 
             @Override

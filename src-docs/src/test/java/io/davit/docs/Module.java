@@ -88,7 +88,8 @@ enum Module {
 
     Module(String packageName, Module... dependencies) {
         this.packageName = packageName;
-        this.dependencies = Stream.of(dependencies).flatMap(Module::reachable).collect(Collectors.toUnmodifiableSet());
+        this.dependencies =
+                Stream.of(dependencies).flatMap(Module::importableModules).collect(Collectors.toUnmodifiableSet());
     }
 
     /** The module a package belongs to: the one with the longest matching name. */
@@ -133,11 +134,11 @@ enum Module {
                 .contains(this);
     }
 
-    String packages() {
+    String packagePattern() {
         return packageName + "..";
     }
 
-    private Stream<Module> reachable() {
+    private Stream<Module> importableModules() {
         return Stream.concat(Stream.of(this), dependencies.stream());
     }
 }

@@ -19,7 +19,7 @@ final class PackageCycles {
     private final Map<String, Set<String>> dependencies = new TreeMap<>();
 
     /** A deprecated class only keeps a released name alive; {@code ArchitectureTest} checks that Davit uses none. */
-    void add(JavaClass item) {
+    void addDependencies(JavaClass item) {
         if (item.isAnnotatedWith(Deprecated.class)) {
             return;
         }
@@ -54,7 +54,7 @@ final class PackageCycles {
             String at = next.remove();
             for (String to : dependencies.getOrDefault(at, Set.of())) {
                 if (to.equals(start)) {
-                    return path(start, at, cameFrom);
+                    return reconstructPath(start, at, cameFrom);
                 }
                 if (cameFrom.putIfAbsent(to, at) == null) {
                     next.add(to);
@@ -64,7 +64,7 @@ final class PackageCycles {
         return null;
     }
 
-    private static List<String> path(String start, String end, Map<String, String> cameFrom) {
+    private static List<String> reconstructPath(String start, String end, Map<String, String> cameFrom) {
         List<String> path = new ArrayList<>();
         for (String at = end; !at.equals(start); at = cameFrom.getOrDefault(at, start)) {
             path.addFirst(at);

@@ -16,8 +16,9 @@ import org.junit.jupiter.api.Test;
 /** Users copy the guide, the samples and the project template, so the compatibility check must cover their types. */
 class PublicApiTest {
 
-    private static final Pattern TYPE = Pattern.compile("io\\.davit\\.(?!samples\\.|await\\.)([a-z0-9]+\\.)+[A-Z]\\w*");
-    private static final Pattern SOURCE = Pattern.compile("(?!.*/target/).*\\.(md|java|kt)");
+    private static final Pattern TYPE_NAME =
+            Pattern.compile("io\\.davit\\.(?!samples\\.|await\\.)([a-z0-9]+\\.)+[A-Z]\\w*");
+    private static final Pattern SOURCE_FILE = Pattern.compile("(?!.*/target/).*\\.(md|java|kt)");
 
     @Test
     void coversAllDocumentedTypes() throws IOException {
@@ -26,9 +27,10 @@ class PublicApiTest {
         for (String directory : List.of("guide", "samples", "../operators/davit/src/main/project")) {
             try (Stream<Path> files = Files.walk(Path.of(directory))) {
                 for (Path file : files.filter(
-                                each -> SOURCE.matcher(each.toString()).matches())
+                                each -> SOURCE_FILE.matcher(each.toString()).matches())
                         .toList()) {
-                    TYPE.matcher(Files.readString(file))
+                    TYPE_NAME
+                            .matcher(Files.readString(file))
                             .results()
                             .map(MatchResult::group)
                             .forEach(types::add);

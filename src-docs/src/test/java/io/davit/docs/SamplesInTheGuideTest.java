@@ -25,17 +25,17 @@ class SamplesInTheGuideTest {
     /** Its blocks are edits, which {@code ProjectsIT} makes in a new project before it runs the tests there. */
     private static final Path TUTORIAL = Path.of("guide/first-test.md");
 
-    private static final Pattern BLOCK = Pattern.compile("(?s)```java\n(.*?)```");
+    private static final Pattern JAVA_BLOCK = Pattern.compile("(?s)```java\n(.*?)```");
     private static final Pattern OMISSION_MARKER = Pattern.compile("\n *// …\n");
 
     private static final List<List<String>> SOURCES = new ArrayList<>();
 
     @BeforeAll
-    static void read() throws IOException {
+    static void readSources() throws IOException {
         for (String directory : List.of("src-docs", "operators", "framework")) {
             try (Stream<Path> files = Files.walk(CHECKOUT.resolve(directory))) {
                 for (Path file : files.filter(SamplesInTheGuideTest::isSource).toList()) {
-                    SOURCES.add(lines(Files.readString(file)));
+                    SOURCES.add(strippedLines(Files.readString(file)));
                 }
             }
         }
@@ -51,7 +51,8 @@ class SamplesInTheGuideTest {
             for (Path page : Stream.concat(Stream.of(CHECKOUT.resolve("README.md")), guide.sorted())
                     .toList()) {
                 if (page.toString().endsWith(".md") && !page.equals(TUTORIAL)) {
-                    BLOCK.matcher(Files.readString(page))
+                    JAVA_BLOCK
+                            .matcher(Files.readString(page))
                             .results()
                             .forEach(block -> blocks.add(Arguments.of(page, block.group(1))));
                 }
@@ -65,7 +66,7 @@ class SamplesInTheGuideTest {
     void javaBlocksAreExcerptsOfTestedCode(Path page, String block) {
         List<List<String>> parts = OMISSION_MARKER
                 .splitAsStream(block.replaceFirst("\\{ … }\n$", "{"))
-                .map(SamplesInTheGuideTest::lines)
+                .map(SamplesInTheGuideTest::strippedLines)
                 .toList();
 
         assertThat(SOURCES.stream()
@@ -77,7 +78,7 @@ class SamplesInTheGuideTest {
     }
 
     /** Without their indentation. */
-    private static List<String> lines(String text) {
+    private static List<String> strippedLines(String text) {
         return text.strip().lines().map(String::strip).toList();
     }
 }

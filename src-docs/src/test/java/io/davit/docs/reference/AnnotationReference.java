@@ -14,17 +14,17 @@ final class AnnotationReference {
 
     private AnnotationReference() {}
 
-    static String markdown(List<Source> sources) {
+    static String render(List<Source> sources) {
         return "[Write an operator](write-an-operator.md) shows them in use.\n\n"
                 + sources.stream()
-                        .flatMap(source -> source.type()
+                        .flatMap(source -> source.topLevelType()
                                 .filter(type -> type.getKind() == Tree.Kind.ANNOTATION_TYPE
                                         && type.getModifiers().getFlags().contains(Modifier.PUBLIC))
-                                .map(type -> section(source, type)))
+                                .map(type -> renderSection(source, type)))
                         .collect(Collectors.joining());
     }
 
-    private static String section(Source source, ClassTree type) {
+    private static String renderSection(Source source, ClassTree type) {
         String target = Source.annotation(type.getModifiers(), "Target")
                 .orElse("declaration")
                 .replaceAll("ElementType\\.|[{}]", "")
@@ -38,13 +38,13 @@ final class AnnotationReference {
                         Markdown.code(element.getName()),
                         Markdown.code(element.getReturnType()),
                         element.getDefaultValue() == null ? "required" : Markdown.code(element.getDefaultValue()),
-                        Markdown.ofJavadoc(source.javadoc(element))));
+                        Markdown.fromJavadoc(source.javadoc(element))));
         return "## @%s\n\nIn `%s`, on a %s.\n\n%s\n\n%s"
                 .formatted(
                         type.getSimpleName(),
                         source.packageName(),
                         target,
-                        Markdown.ofJavadoc(source.javadoc(type)),
+                        Markdown.fromJavadoc(source.javadoc(type)),
                         Markdown.table(List.of("Element", "Type", "Default", "Meaning"), elements));
     }
 }

@@ -15,24 +15,24 @@ final class CommandReference {
 
     private CommandReference() {}
 
-    static String markdown() throws ReflectiveOperationException {
+    static String render() throws ReflectiveOperationException {
         Method all = Davit.class.getDeclaredMethod("commandLine", String[].class);
         all.setAccessible(true);
         CommandSpec davit = ((CommandLine) all.invoke(null, (Object) new String[0])).getCommandSpec();
         return "Every command takes `--help`. Unless it says otherwise, the exit code is 0 for success, 1 for a failure and 2 for a wrong command line.\n\n"
-                + sections(davit, "##");
+                + renderSections(davit, "##");
     }
 
-    private static String sections(CommandSpec parent, String level) {
+    private static String renderSections(CommandSpec parent, String level) {
         return parent.subcommands().values().stream()
                 .distinct()
                 .map(CommandLine::getCommandSpec)
                 .filter(command -> !command.usageMessage().hidden())
-                .map(command -> section(command, level) + sections(command, level + "#"))
+                .map(command -> renderSection(command, level) + renderSections(command, level + "#"))
                 .collect(Collectors.joining());
     }
 
-    private static String section(CommandSpec command, String level) {
+    private static String renderSection(CommandSpec command, String level) {
         Stream<List<String>> arguments = Stream.<ArgSpec>concat(
                         command.positionalParameters().stream(),
                         command.options().stream().filter(option -> !option.usageHelp() && !option.versionHelp()))

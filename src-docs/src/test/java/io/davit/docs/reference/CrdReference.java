@@ -19,49 +19,50 @@ import java.util.stream.Stream;
 /** Lists the fields of the bundled CRDs. Fails for a field without a description. */
 final class CrdReference {
 
-    private static final String API = "https://kubernetes.io/docs/reference/kubernetes-api/";
-    private static final String HPA = API + "workload-resources/horizontal-pod-autoscaler-v2/";
+    private static final String API_REFERENCE_URL = "https://kubernetes.io/docs/reference/kubernetes-api/";
+    private static final String HPA_REFERENCE_URL =
+            API_REFERENCE_URL + "workload-resources/horizontal-pod-autoscaler-v2/";
 
     /** Kubernetes' own types, recognized by their fields. The page links to their documentation. */
     private static final Map<Set<String>, String> KUBERNETES_TYPES = Map.of(
             Set.of("name"),
-            "[LocalObjectReference](" + API + "common-definitions/local-object-reference/)",
+            "[LocalObjectReference](" + API_REFERENCE_URL + "common-definitions/local-object-reference/)",
             Set.of("matchExpressions", "matchLabels"),
-            "[LabelSelector](" + API + "common-definitions/label-selector/)",
+            "[LabelSelector](" + API_REFERENCE_URL + "common-definitions/label-selector/)",
             Set.of("name", "value", "valueFrom"),
-            "[EnvVar](" + API + "workload-resources/pod-v1/#environment-variables)",
+            "[EnvVar](" + API_REFERENCE_URL + "workload-resources/pod-v1/#environment-variables)",
             Set.of("lastTransitionTime", "message", "observedGeneration", "reason", "status", "type"),
             "[Condition](concepts.md)",
             Set.of("name", "target"),
-            "[ResourceMetricSource](" + HPA + ")",
+            "[ResourceMetricSource](" + HPA_REFERENCE_URL + ")",
             Set.of("container", "name", "target"),
-            "[ContainerResourceMetricSource](" + HPA + ")",
+            "[ContainerResourceMetricSource](" + HPA_REFERENCE_URL + ")",
             Set.of("metric", "target"),
-            "[PodsMetricSource or ExternalMetricSource](" + HPA + ")",
+            "[PodsMetricSource or ExternalMetricSource](" + HPA_REFERENCE_URL + ")",
             Set.of("describedObject", "metric", "target"),
-            "[ObjectMetricSource](" + HPA + ")",
+            "[ObjectMetricSource](" + HPA_REFERENCE_URL + ")",
             Set.of("scaleDown", "scaleUp"),
-            "[HorizontalPodAutoscalerBehavior](" + HPA + ")",
+            "[HorizontalPodAutoscalerBehavior](" + HPA_REFERENCE_URL + ")",
             Set.of("containerResource", "external", "object", "pods", "resource", "type"),
-            "[MetricStatus](" + HPA + ")");
+            "[MetricStatus](" + HPA_REFERENCE_URL + ")");
 
     private CrdReference() {}
 
-    static String markdown(Path... directories) throws IOException {
+    static String render(Path... directories) throws IOException {
         StringBuilder page = new StringBuilder("`kubectl explain` shows the same descriptions.\n\n");
         for (Path directory : directories) {
             try (Stream<Path> files = Files.list(directory)) {
                 for (Path file : files.sorted().toList()) {
                     CustomResourceDefinition crd = new KubernetesSerialization()
                             .unmarshal(Files.readString(file), CustomResourceDefinition.class);
-                    crd.getSpec().getVersions().forEach(version -> page.append(section(crd, version)));
+                    crd.getSpec().getVersions().forEach(version -> page.append(renderSection(crd, version)));
                 }
             }
         }
         return page.toString();
     }
 
-    private static String section(CustomResourceDefinition crd, CustomResourceDefinitionVersion version) {
+    private static String renderSection(CustomResourceDefinition crd, CustomResourceDefinitionVersion version) {
         String kind = crd.getSpec().getNames().getKind();
         JSONSchemaProps root = version.getSchema().getOpenAPIV3Schema();
         assertThat(root.getDescription()).as("the description of %s", kind).isNotBlank();
@@ -73,15 +74,16 @@ final class CrdReference {
                         version.getName(),
                         crd.getSpec().getNames().getPlural(),
                         crd.getSpec().getScope(),
-                        Markdown.table(List.of("Field", "Type", "Default", "Description"), rows(kind, "", root)));
+                        Markdown.table(List.of("Field", "Type", "Default", "Description"), fieldRows(kind, "", root)));
     }
 
-    private static Stream<List<String>> rows(String kind, String prefix, JSONSchemaProps schema) {
+    private static Stream<List<String>> fieldRows(String kind, String prefix, JSONSchemaProps schema) {
         if (schema.getItems() != null) {
-            return rows(kind, prefix + "[]", schema.getItems().getSchema());
+            return fieldRows(kind, prefix + "[]", schema.getItems().getSchema());
         }
         if (schema.getAdditionalProperties() != null) {
-            return rows(kind, prefix + ".*", schema.getAdditionalProperties().getSchema());
+            return fieldRows(
+                    kind, prefix + ".*", schema.getAdditionalProperties().getSchema());
         }
         if (KUBERNETES_TYPES.containsKey(schema.getProperties().keySet())) {
             return Stream.empty();
@@ -94,10 +96,10 @@ final class CrdReference {
                     .isNotBlank();
             List<String> row = List.of(
                     Markdown.code(path),
-                    type(field),
+                    typeName(field),
                     schema.getRequired().contains(entry.getKey()) ? "required" : defaultOf(field),
                     Markdown.escape(field.getDescription()));
-            return Stream.concat(Stream.of(row), rows(kind, path, field));
+            return Stream.concat(Stream.of(row), fieldRows(kind, path, field));
         });
     }
 
@@ -106,12 +108,12 @@ final class CrdReference {
         return value == null ? "" : Markdown.code(value.isTextual() ? value.asText() : value);
     }
 
-    private static String type(JSONSchemaProps field) {
+    private static String typeName(JSONSchemaProps field) {
         if (field.getItems() != null) {
-            return "list of " + type(field.getItems().getSchema());
+            return "list of " + typeName(field.getItems().getSchema());
         }
         if (field.getAdditionalProperties() != null) {
-            return "map of " + type(field.getAdditionalProperties().getSchema());
+            return "map of " + typeName(field.getAdditionalProperties().getSchema());
         }
         if (!field.getEnum().isEmpty()) {
             return field.getEnum().stream()

@@ -35,7 +35,7 @@ final class Markdown {
     }
 
     /** The description in a Javadoc comment, without block tags and examples: the guide has examples that are compiled. */
-    static String ofJavadoc(String javadoc) {
+    static String fromJavadoc(String javadoc) {
         String description = EXAMPLE.matcher(javadoc).replaceAll("").split("(?m)^\\s*@", 2)[0];
         return Stream.of(description.split("<p>"))
                 .map(paragraph -> LABELLED_LINK.matcher(oneLine(paragraph)).replaceAll("$1"))

@@ -29,7 +29,7 @@ import javax.lang.model.element.Modifier;
  */
 final class MetricReference {
 
-    private static final Map<String, String> TYPES = Map.ofEntries(
+    private static final Map<String, String> METER_TYPES = Map.ofEntries(
             Map.entry("Counter.builder", "counter"),
             Map.entry("FunctionCounter.builder", "counter"),
             Map.entry("CounterSnapshot.builder", "counter"),
@@ -48,7 +48,7 @@ final class MetricReference {
 
     private MetricReference() {}
 
-    static String markdown(List<Source> sources) {
+    static String render(List<Source> sources) {
         Stream<List<String>> server = Stream.of(Metrics.ALL, FlowMetrics.ALL, AuditMetrics.ALL)
                 .flatMap(List::stream)
                 .distinct()
@@ -65,7 +65,7 @@ final class MetricReference {
                 .sorted(Comparator.comparing(List::getFirst));
         Map<String, List<String>> others = new TreeMap<>();
         sources.stream()
-                .flatMap(MetricReference::meters)
+                .flatMap(MetricReference::meterRows)
                 .forEach(row -> others.merge(
                         row.getFirst(), row, (one, other) -> one.getLast().isEmpty() ? other : one));
         List<String> header = List.of("Metric", "Type", "Meaning");
@@ -75,13 +75,14 @@ final class MetricReference {
                 + Markdown.table(header, others.values().stream());
     }
 
-    private static Stream<List<String>> meters(Source source) {
+    private static Stream<List<String>> meterRows(Source source) {
         return Source.find(source.unit(), MethodTree.class)
                 .flatMap(method -> Source.find(method, MethodInvocationTree.class)
-                        .filter(call -> TYPES.containsKey(call.getMethodSelect().toString()))
+                        .filter(call ->
+                                METER_TYPES.containsKey(call.getMethodSelect().toString()))
                         // An adapter asks another metric for its name, and declares none.
-                        .filter(call -> !(name(method, call) instanceof MethodInvocationTree))
-                        .flatMap(call -> bindings(source, method, call).map(names -> row(method, call, names))));
+                        .filter(call -> !(nameExpression(method, call) instanceof MethodInvocationTree))
+                        .flatMap(call -> bindings(source, method, call).map(names -> meterRow(method, call, names))));
     }
 
     /** What names stand for at the call: the file's constants, and where a parameter names the meter, the arguments of each caller. */
@@ -95,7 +96,7 @@ final class MetricReference {
         List<String> parameters = method.getParameters().stream()
                 .map(each -> each.getName().toString())
                 .toList();
-        if (Source.find(name(method, call), IdentifierTree.class)
+        if (Source.find(nameExpression(method, call), IdentifierTree.class)
                 .noneMatch(each -> parameters.contains(each.toString()))) {
             return Stream.of(constants);
         }
@@ -114,27 +115,28 @@ final class MetricReference {
                 });
     }
 
-    private static List<String> row(MethodTree method, MethodInvocationTree call, Map<String, ExpressionTree> names) {
+    private static List<String> meterRow(
+            MethodTree method, MethodInvocationTree call, Map<String, ExpressionTree> names) {
         String start = call.getMethodSelect().toString();
-        String type = Objects.requireNonNull(TYPES.get(start));
+        String type = Objects.requireNonNull(METER_TYPES.get(start));
         String suffix = switch (type) {
             case "counter" -> "_total";
             case "timer" -> "_seconds";
             default ->
                 chainedArgument(method, call, "baseUnit")
-                        .map(unit -> "_" + value(unit, names))
+                        .map(unit -> "_" + evaluate(unit, names))
                         .orElse("");
         };
         Optional<ExpressionTree> meaning = start.equals("gauges.add")
                 ? Optional.of(call.getArguments().get(1))
                 : chainedArgument(method, call, "description").or(() -> chainedArgument(method, call, "help"));
         return List.of(
-                Markdown.code(value(name(method, call), names).replace('.', '_') + suffix),
+                Markdown.code(evaluate(nameExpression(method, call), names).replace('.', '_') + suffix),
                 type,
-                meaning.map(text -> Markdown.escape(value(text, names))).orElse(""));
+                meaning.map(text -> Markdown.escape(evaluate(text, names))).orElse(""));
     }
 
-    private static ExpressionTree name(MethodTree method, MethodInvocationTree call) {
+    private static ExpressionTree nameExpression(MethodTree method, MethodInvocationTree call) {
         return call.getArguments().isEmpty()
                 ? chainedArgument(method, call, "name").orElseThrow()
                 : call.getArguments().getFirst();
@@ -152,18 +154,18 @@ final class MetricReference {
                 .findFirst();
     }
 
-    private static String value(ExpressionTree expression, Map<String, ExpressionTree> names) {
+    private static String evaluate(ExpressionTree expression, Map<String, ExpressionTree> names) {
         if (expression instanceof LiteralTree literal) {
             return String.valueOf(literal.getValue());
         }
         if (expression instanceof BinaryTree sum) {
-            return value(sum.getLeftOperand(), names) + value(sum.getRightOperand(), names);
+            return evaluate(sum.getLeftOperand(), names) + evaluate(sum.getRightOperand(), names);
         }
         ExpressionTree named = names.get(expression.toString());
         if (named == null) {
             throw new IllegalStateException(
                     "a meter's name or description must be a literal or a constant of its file, not " + expression);
         }
-        return value(named, names);
+        return evaluate(named, names);
     }
 }

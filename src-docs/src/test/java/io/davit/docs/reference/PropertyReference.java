@@ -16,23 +16,23 @@ final class PropertyReference {
 
     private PropertyReference() {}
 
-    static String markdown(List<Source> sources) {
+    static String render(List<Source> sources) {
         Map<String, String> sections = new TreeMap<>();
         for (Source source : sources) {
-            source.type()
+            source.topLevelType()
                     .forEach(type -> Source.annotation(type.getModifiers(), "ConfigurationProperties")
                             .ifPresent(prefix -> sections.put(
                                     prefix,
-                                    "## " + prefix + "\n\n" + Markdown.ofJavadoc(source.javadoc(type)) + "\n\n"
+                                    "## " + prefix + "\n\n" + Markdown.fromJavadoc(source.javadoc(type)) + "\n\n"
                                             + Markdown.table(
                                                     List.of(Markdown.code(prefix + "."), "Type", "Default", "Meaning"),
-                                                    rows(source, type, "")))));
+                                                    propertyRows(source, type, "")))));
         }
         return "Set them as any property of Spring Boot: in `application.properties`, as environment variables, or under `configuration` in a chart's values.\n\n"
                 + String.join("", sections.values());
     }
 
-    private static Stream<List<String>> rows(Source source, ClassTree record, String prefix) {
+    private static Stream<List<String>> propertyRows(Source source, ClassTree record, String prefix) {
         return record.getMembers().stream()
                 .filter(VariableTree.class::isInstance)
                 .map(VariableTree.class::cast)
@@ -50,7 +50,7 @@ final class PropertyReference {
                                     || type.equals("Map<String, " + each.getSimpleName() + ">"))
                             .findFirst();
                     if (nested.isPresent()) {
-                        return rows(source, nested.get(), name + (type.startsWith("Map<") ? ".NAME." : "."));
+                        return propertyRows(source, nested.get(), name + (type.startsWith("Map<") ? ".NAME." : "."));
                     }
                     return Stream.of(List.of(
                             Markdown.code(name),
@@ -63,6 +63,6 @@ final class PropertyReference {
 
     private static String description(String javadoc, String component) {
         String[] around = javadoc.split("@param " + component + "\\s", 2);
-        return around.length == 2 ? Markdown.ofJavadoc(around[1]) : "";
+        return around.length == 2 ? Markdown.fromJavadoc(around[1]) : "";
     }
 }

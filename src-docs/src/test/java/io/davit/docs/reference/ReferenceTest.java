@@ -19,7 +19,7 @@ class ReferenceTest {
     private static List<Source> sources = List.of();
 
     @BeforeAll
-    static void read() throws IOException {
+    static void parseSources() throws IOException {
         sources = Source.parseAll(Path.of(".."));
     }
 
@@ -28,7 +28,7 @@ class ReferenceTest {
         verifyOrUpdate(
                 "commands",
                 "Commands",
-                CommandReference.markdown(),
+                CommandReference.render(),
                 "## davit audit",
                 "### davit backup restore",
                 "`--port PORT`");
@@ -39,7 +39,7 @@ class ReferenceTest {
         verifyOrUpdate(
                 "properties",
                 "Spring properties",
-                PropertyReference.markdown(sources),
+                PropertyReference.render(sources),
                 "| `retry.max-interval` | `Duration` | `5m` | Maximum delay between retries. |");
     }
 
@@ -48,7 +48,7 @@ class ReferenceTest {
         verifyOrUpdate(
                 "annotations",
                 "Annotations",
-                AnnotationReference.markdown(sources),
+                AnnotationReference.render(sources),
                 "## @Desired",
                 "| `every` | `String` | `\"10m\"` |");
     }
@@ -58,7 +58,7 @@ class ReferenceTest {
         verifyOrUpdate(
                 "metrics",
                 "Metrics",
-                MetricReference.markdown(sources),
+                MetricReference.render(sources),
                 "`apiserver_request_total`",
                 "`workqueue_depth`",
                 "`workqueue_work_duration_seconds`",
@@ -70,7 +70,7 @@ class ReferenceTest {
         verifyOrUpdate(
                 "crds",
                 "CRD fields",
-                CrdReference.markdown(
+                CrdReference.render(
                         Path.of("../crds/manifests"), Path.of("../charts/admission-webhooks/files/policy-crds")),
                 "| `spec.verifyImages.pinDigest` | boolean |",
                 "## EtcdSnapshotSchedule",

@@ -60,7 +60,7 @@ record Source(CompilationUnitTree unit, Trees trees) {
     }
 
     /** The type that the file is named after; none in a {@code package-info.java}. */
-    Stream<ClassTree> type() {
+    Stream<ClassTree> topLevelType() {
         return unit.getTypeDecls().stream()
                 .filter(ClassTree.class::isInstance)
                 .map(ClassTree.class::cast)
