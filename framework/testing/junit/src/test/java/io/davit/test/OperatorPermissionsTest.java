@@ -70,7 +70,7 @@ class OperatorPermissionsTest {
     }
 
     private static final String DENIAL_PATTERN =
-            "Curious.look \\(OperatorPermissionsTest.java:\\d+\\) may not get endpoints:"
+            "Curious.sendRequests \\(OperatorPermissionsTest.java:\\d+\\) may not get endpoints:"
                     + " no method returns or references them; reference them in a @Related method,"
                     + " or add @RbacRule\\(resources = \"endpoints\", verbs = \"get\"\\) to Curious";
 
