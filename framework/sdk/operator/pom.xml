@@ -12,6 +12,11 @@
   <name>Davit operator</name>
   <description>Spring Boot starter that runs @Operator beans and java-operator-sdk reconcilers against a cluster.</description>
 
+  <properties>
+    <!-- Most modules depend on this one, and its long tests are mostly idle. -->
+    <forkCount>2</forkCount>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>io.davit</groupId>

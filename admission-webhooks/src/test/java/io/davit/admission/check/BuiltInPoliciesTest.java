@@ -65,6 +65,7 @@ class BuiltInPoliciesTest {
                         .allMatch(finding -> finding.policy().equals(name)));
     }
 
+    @Tag("slow")
     @ParameterizedTest
     @MethodSource("names")
     void haveABadExampleForEachOfTheirRules(String name) {

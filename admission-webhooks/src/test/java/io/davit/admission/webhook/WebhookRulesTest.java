@@ -28,6 +28,7 @@ import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -98,6 +99,7 @@ class WebhookRulesTest {
         }
     }
 
+    @Tag("slow")
     @Test
     void failsClosedInAllNamespacesIfThereAreTooManySelectors() {
         PolicySet policies = compile(IntStream.range(0, 6)

@@ -18,9 +18,11 @@ import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.Optional;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A resource whose conversion webhook is down affects only itself. */
+@Tag("slow")
 class UnavailableResourceTest {
 
     private static final String CRD = """

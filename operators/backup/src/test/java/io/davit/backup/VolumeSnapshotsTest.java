@@ -31,10 +31,12 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** The test plays the storage's driver. */
+@Tag("slow")
 class VolumeSnapshotsTest {
 
     private static final String GROUP = "/apis/snapshot.storage.k8s.io/v1";

@@ -12,6 +12,7 @@ import io.davit.test.TestCluster;
 import io.fabric8.kubernetes.api.model.Secret;
 import java.time.Duration;
 import java.time.Instant;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 
@@ -50,6 +51,7 @@ class CertificatesTest {
         cluster.awaitIdle();
     }
 
+    @Tag("slow")
     @ExploreFaults
     void isIssuedDespiteFaults(TestCluster cluster) throws Exception {
         cluster.apply(Issuer.named("ca"));

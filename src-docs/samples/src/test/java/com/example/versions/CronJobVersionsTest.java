@@ -7,8 +7,10 @@ import com.example.versions.CronJobV2.Schedule;
 import io.davit.test.OperatorTest;
 import io.davit.test.RoundTrip;
 import io.davit.test.TestCluster;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag("slow")
 @OperatorTest
 class CronJobVersionsTest {
 

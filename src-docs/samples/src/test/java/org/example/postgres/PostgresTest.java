@@ -22,6 +22,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.springframework.test.context.bean.override.convention.TestBean;
 
+@Tag("slow")
 @OperatorTest
 class PostgresTest {
 

@@ -36,6 +36,7 @@ import java.util.function.IntFunction;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -294,6 +295,7 @@ class LockOutTest {
     }
 
     /** 5. Webhooks that take as long as the request may, so that nobody learns which. */
+    @Tag("slow")
     @Test
     void reportsASlowCheckBeforeTheApiServerTimesOut() {
         Webhooks webhooks = start();

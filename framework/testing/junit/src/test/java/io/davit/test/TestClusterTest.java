@@ -24,6 +24,7 @@ import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInfo;
 
@@ -159,6 +160,7 @@ class TestClusterTest {
                         "ConfigMap settings still exists after 0.3 s: its deletion has not been requested");
     }
 
+    @Tag("slow")
     @Test
     void simulatesWorkloadReadiness() {
         String pods = """

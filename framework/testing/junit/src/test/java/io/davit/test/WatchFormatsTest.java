@@ -16,12 +16,14 @@ import java.io.InputStreamReader;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse.BodyHandlers;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.ExtendWith;
 import tools.jackson.databind.JsonNode;
 
 /** Watchers share the bytes of an event, and small and large events are sent by different threads. Neither shows to a client. */
+@Tag("slow")
 @ExtendWith(DavitExtension.class)
 class WatchFormatsTest {
 

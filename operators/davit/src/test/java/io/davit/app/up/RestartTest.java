@@ -25,6 +25,7 @@ import org.junit.jupiter.api.io.TempDir;
 import picocli.CommandLine;
 
 /** {@code davit up} on the data of an earlier start. */
+@Tag("slow")
 class RestartTest {
 
     private static final String SERVICES = "--service-cluster-ip-range=198.51.100.0/24";

@@ -17,6 +17,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import picocli.CommandLine;
@@ -59,6 +60,7 @@ class UpCommandTest {
         }
     }
 
+    @Tag("slow")
     @Test
     void serviceAccountAdmissionDoesNotDependOnControllers() {
         try (RunningServer runningServer = startServer("--controllers=", "--nodes=0", "--backup-dir=none");

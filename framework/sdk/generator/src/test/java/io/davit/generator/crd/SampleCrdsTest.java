@@ -14,6 +14,7 @@ import io.davit.generator.samples.webpage.WebPage;
 import io.davit.generator.yaml.Yaml;
 import io.fabric8.kubernetes.api.model.apiextensions.v1.CustomResourceDefinition;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class SampleCrdsTest {
@@ -33,6 +34,7 @@ class SampleCrdsTest {
                 each -> Golden.assertMatches("crd/" + each.getMetadata().getName() + ".yaml", Yaml.serialize(each)));
     }
 
+    @Tag("slow")
     @Test
     void anApiServerAcceptsTheCrds() {
         try (TestServer server = TestServer.start()) {

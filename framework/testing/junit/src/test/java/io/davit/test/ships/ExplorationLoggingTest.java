@@ -10,11 +10,13 @@ import io.davit.test.OperatorTest;
 import io.davit.test.TestCluster;
 import io.fabric8.kubernetes.api.model.ConfigMap;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.slf4j.LoggerFactory;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.boot.logging.LoggingSystem;
 
 /** The processes of an exploration start concurrently, so none of them may reconfigure the JVM's logging system. */
+@Tag("slow")
 @OperatorTest
 class ExplorationLoggingTest {
 
