@@ -28,6 +28,7 @@ import software.amazon.awssdk.auth.credentials.StaticCredentialsProvider;
 import software.amazon.awssdk.awscore.retry.AwsRetryStrategy;
 import software.amazon.awssdk.core.checksums.RequestChecksumCalculation;
 import software.amazon.awssdk.core.checksums.ResponseChecksumValidation;
+import software.amazon.awssdk.core.exception.SdkClientException;
 import software.amazon.awssdk.core.exception.SdkException;
 import software.amazon.awssdk.core.sync.RequestBody;
 import software.amazon.awssdk.http.SdkHttpClient;
@@ -50,6 +51,7 @@ public final class S3BlobStore implements BlobStore {
     private static final int CONFLICT = 409;
     private static final int PRECONDITION_FAILED = 412;
     private static final int RANGE_NOT_SATISFIABLE = 416;
+    private static final int SMALL_BODY_BYTES = 64 << 10;
     private static final int NOT_IMPLEMENTED = 501;
 
     private final S3Bucket bucket;
@@ -99,10 +101,19 @@ public final class S3BlobStore implements BlobStore {
             if (conditionalWrites != ConditionalWrites.SUPPORTED && exists(name)) {
                 return content.isStoredAs(this, name);
             }
-            if (!putIfAbsent(name, content)) {
-                return content.isStoredAs(this, name);
+            boolean large = content.size() > SMALL_BODY_BYTES;
+            try {
+                if (!putIfAbsent(name, content)) {
+                    return content.isStoredAs(this, name);
+                }
+            } catch (SdkClientException e) {
+                // A server may reject the precondition and close the connection while the body is still being sent.
+                if (large && exists(name)) {
+                    return content.isStoredAs(this, name);
+                }
+                throw e;
             }
-            if (conditionalWrites == ConditionalWrites.UNKNOWN) {
+            if (conditionalWrites == ConditionalWrites.UNKNOWN && !large) {
                 conditionalWrites =
                         putIfAbsent(name, content) ? ConditionalWrites.UNSUPPORTED : ConditionalWrites.SUPPORTED;
             }
