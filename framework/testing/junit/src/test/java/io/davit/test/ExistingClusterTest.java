@@ -39,6 +39,7 @@ import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.context.annotation.Import;
 import org.springframework.test.context.ContextConfiguration;
+import org.springframework.test.context.TestPropertySource;
 
 /** Runs operator tests with {@code davit.test.kubeconfig}, and inspects what they leave in the cluster. */
 @Tag("e2e")
@@ -118,6 +119,10 @@ class ExistingClusterTest {
         }
     }
 
+    /** Has its own context, because Spring does not load a context again that has failed. */
+    @TestPropertySource(properties = "context=failing")
+    static class FailingToStart extends Admitting {}
+
     @BeforeEach
     void useTheGivenCluster(@TempDir Path directory) throws IOException {
         SharedCluster.stop();
@@ -181,7 +186,7 @@ class ExistingClusterTest {
             String address = "127.0.0.1:" + taken.getLocalPort();
 
             assertThat(failuresOf(
-                            Admitting.class,
+                            FailingToStart.class,
                             Map.of(TestSettings.WEBHOOK_ADDRESS_PROPERTY, address, TIMEOUT_PROPERTY, "2s")))
                     .singleElement()
                     .asString()

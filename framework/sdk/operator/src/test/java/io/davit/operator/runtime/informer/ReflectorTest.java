@@ -59,10 +59,11 @@ class ReflectorTest {
     void resumesFromTheLastVersionAfterADisconnect() throws Exception {
         ScriptedServer server = startServer(100);
         server.objects.put("a", 5);
-        watch(server, 1);
+        Reflector<ConfigMap> reflector = watch(server, 1).getFirst();
         server.sendEvent("MODIFIED", "a", 7);
         server.sendEvent("BOOKMARK", "", 9);
-        TestServer.await("the change", () -> changes.contains("a changed"));
+        TestServer.await("the bookmark", () -> reflector.revision().equals("9"));
+        assertThat(changes).contains("a changed");
         server.closeConnections();
         TestServer.await("another watch", () -> server.watchQueries.size() == 2);
         assertThat(server.watchQueries.get(0)).contains("resourceVersion=5&");
@@ -130,15 +131,16 @@ class ReflectorTest {
         return server;
     }
 
-    private void watch(ScriptedServer server, int count) {
+    private List<Reflector<ConfigMap>> watch(ScriptedServer server, int count) {
         KubernetesJson json = new KubernetesJson();
         KubernetesClient client = Connections.connect(server.config(), json).build();
         closeables.push(client);
         ApiClient api = new ApiClient(client, json, Duration.ofSeconds(5));
-        CompletableFuture.allOf(IntStream.range(0, count)
-                        .mapToObj(any -> watch(api).start())
-                        .toArray(CompletableFuture[]::new))
+        List<Reflector<ConfigMap>> reflectors =
+                IntStream.range(0, count).mapToObj(any -> watch(api)).toList();
+        CompletableFuture.allOf(reflectors.stream().map(Reflector::start).toArray(CompletableFuture[]::new))
                 .join();
+        return reflectors;
     }
 
     private Reflector<ConfigMap> watch(ApiClient api) {
