@@ -88,7 +88,8 @@ final class SmallHeapTest {
                     .withOauthToken("admin")
                     .build();
             RunId id = new RunId("default/nightly", "first");
-            try (KubernetesClient client = Connections.connect(config, json).build();
+            try (KubernetesClient client =
+                            Connections.clientBuilder(config, json).build();
                     Repository repository = Repository.open(
                             new FileBlobStore(Path.of(arguments[1])),
                             KeyEncryptionKey.of(KeyEncryptionKey.generateKeyBytes()),

@@ -171,7 +171,7 @@ class VolumeSnapshotsTest {
     void aSnapshotOutlivesItsPvcAndIsDeletedWithItsRun() {
         KubernetesJson json = new KubernetesJson();
         try (KubernetesClient client =
-                Connections.connect(davit.running().config("admin"), json).build()) {
+                Connections.clientBuilder(davit.running().config("admin"), json).build()) {
             ClusterClient api = ClusterClient.of(client, Duration.ofMinutes(1));
             createCrd(api, "VolumeSnapshot", "Namespaced");
             createCrd(api, "VolumeSnapshotContent", "Cluster");

@@ -13,7 +13,7 @@ record AdministratorClient(KubernetesClient client) implements AutoCloseable {
     static AdministratorClient of(Config administrator, String namespace, KubernetesJson json) {
         Config config =
                 new ConfigBuilder(administrator).withNamespace(namespace).build();
-        return new AdministratorClient(Connections.connect(config, json).build());
+        return new AdministratorClient(Connections.clientBuilder(config, json).build());
     }
 
     /** Returns a client with another default namespace. */

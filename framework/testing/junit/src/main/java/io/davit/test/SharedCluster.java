@@ -60,7 +60,7 @@ abstract sealed class SharedCluster implements AutoCloseable permits EmbeddedClu
             // Each wait is a watch, and as a WebSocket that would take a connection and a handshake.
             Config config =
                     new ConfigBuilder(config()).withOnlyHttpWatches(true).build();
-            existing = Connections.connect(config, new KubernetesJson())
+            existing = Connections.clientBuilder(config, new KubernetesJson())
                     .withKubernetesSerialization(
                             new KubernetesSerialization(KotlinClasses.registerJacksonModule(new ObjectMapper()), true))
                     .build();

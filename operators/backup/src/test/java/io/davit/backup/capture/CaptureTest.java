@@ -52,7 +52,7 @@ class CaptureTest {
     static void connect() {
         RunningDavit running = davit.running();
         KubernetesJson json = new KubernetesJson();
-        client = Connections.connect(running.config("admin"), json).build();
+        client = Connections.clientBuilder(running.config("admin"), json).build();
         api = ClusterClient.of(client, Duration.ofMinutes(1));
     }
 

@@ -80,7 +80,7 @@ class BackupVerifierTest {
         run = new InMemoryRun();
         KubernetesJson json = new KubernetesJson();
         try (KubernetesClient client =
-                Connections.connect(davit.running().config("admin"), json).build()) {
+                Connections.clientBuilder(davit.running().config("admin"), json).build()) {
             ClusterClient api = ClusterClient.of(client, Duration.ofMinutes(1));
             for (String object : OBJECTS.split("\n(?=\\{)")) {
                 create(api, ObjectJson.readAny(object));

@@ -204,7 +204,7 @@ public final class ControlPlane implements AutoCloseable {
             OperatorClock clock,
             Telemetry telemetry) {
         KubernetesJson json = new KubernetesJson();
-        KubernetesClient client = Connections.connect(config, json, transport)
+        KubernetesClient client = Connections.clientBuilder(config, json, transport)
                 .withHttpClientBuilderConsumer(http ->
                         http.addOrReplaceInterceptor(ApiMetrics.METRIC_NAME, new ApiMetrics(telemetry.meters())))
                 .build();

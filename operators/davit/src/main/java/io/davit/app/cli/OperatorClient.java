@@ -17,7 +17,8 @@ public final class OperatorClient implements AutoCloseable {
 
     public OperatorClient(ClientConfig clientConfig) {
         KubernetesJson json = new KubernetesJson();
-        this.client = Connections.connect(clientConfig.toFabric8Config(), json).build();
+        this.client =
+                Connections.clientBuilder(clientConfig.toFabric8Config(), json).build();
         this.api = ClusterClient.of(client, TIMEOUT);
     }
 

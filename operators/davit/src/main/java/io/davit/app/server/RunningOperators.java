@@ -101,7 +101,7 @@ final class RunningOperators implements AutoCloseable {
         awaitFirstObject(store);
         KubernetesJson json = new KubernetesJson();
         KubernetesClient client =
-                Connections.connect(clientConfig(server), json).build();
+                Connections.clientBuilder(clientConfig(server), json).build();
         ClusterClient api = ClusterClient.of(client);
         OperatorCluster cluster = null;
         try {

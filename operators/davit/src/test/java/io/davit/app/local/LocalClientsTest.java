@@ -208,7 +208,7 @@ class LocalClientsTest {
                 .withNamespace("default")
                 .withRequestRetryBackoffLimit(0)
                 .build();
-        return Connections.connect(config, JSON, new LocalClients(server.localCalls(), config))
+        return Connections.clientBuilder(config, JSON, new LocalClients(server.localCalls(), config))
                 .build();
     }
 }

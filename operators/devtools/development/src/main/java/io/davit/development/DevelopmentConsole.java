@@ -53,7 +53,7 @@ final class DevelopmentConsole implements AutoCloseable {
 
     private JsonNode explain(String topic, Query query) {
         KubernetesJson json = new KubernetesJson();
-        try (KubernetesClient client = Connections.connect(config, json).build()) {
+        try (KubernetesClient client = Connections.clientBuilder(config, json).build()) {
             ClusterClient api = ClusterClient.of(client, Duration.ofMillis(config.getRequestTimeout()));
             String name = query.firstValue("name");
             String text = explain(topic, query.firstValue("namespace"), name, path -> api.open(path))

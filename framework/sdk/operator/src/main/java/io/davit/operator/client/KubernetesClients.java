@@ -14,7 +14,7 @@ public final class KubernetesClients {
 
     /** Returns a client that prefers HTTP/2 and honors {@code Retry-After}. The caller closes it. */
     public static KubernetesClient create(Config config) {
-        return Connections.connect(config, new KubernetesJson()).build();
+        return Connections.clientBuilder(config, new KubernetesJson()).build();
     }
 
     /** Returns a new serialization whose formats match the generated CRDs. Keep it, because it caches serializers. */

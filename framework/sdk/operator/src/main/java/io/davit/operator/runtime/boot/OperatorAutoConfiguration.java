@@ -118,7 +118,7 @@ public final class OperatorAutoConfiguration {
             ObjectProvider<MeterRegistry> meters,
             ObjectProvider<Interceptor> interceptors,
             OperatorMode mode) {
-        return config -> Connections.connect(config, json)
+        return config -> Connections.clientBuilder(config, json)
                 .withHttpClientBuilderConsumer(http -> {
                     if (mode == OperatorMode.PREVIEW) {
                         http.addOrReplaceInterceptor("read-only", new ReadOnlyInterceptor());

@@ -19,12 +19,12 @@ public final class Connections {
     private Connections() {}
 
     /** Returns a client builder. The client connects on its first request. */
-    public static KubernetesClientBuilder connect(Config config, KubernetesJson json) {
-        return connect(config, json, httpClientFactory(config));
+    public static KubernetesClientBuilder clientBuilder(Config config, KubernetesJson json) {
+        return clientBuilder(config, json, httpClientFactory(config));
     }
 
     /** Returns a client builder that uses the given HTTP client. */
-    public static KubernetesClientBuilder connect(Config config, KubernetesJson json, HttpClient.Factory http) {
+    public static KubernetesClientBuilder clientBuilder(Config config, KubernetesJson json, HttpClient.Factory http) {
         return new KubernetesClientBuilder()
                 .withConfig(config)
                 .withKubernetesSerialization(json.serialization())

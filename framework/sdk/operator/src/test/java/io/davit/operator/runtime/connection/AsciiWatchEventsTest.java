@@ -16,7 +16,7 @@ class AsciiWatchEventsTest {
     void anHttpWatchDeliversLargeNonAsciiObjectsIntact() {
         Map<String, String> data = Map.of("text", "é’⚓😀.".repeat(30_000));
         try (TestServer server = new TestServer();
-                KubernetesClient client = Connections.connect(
+                KubernetesClient client = Connections.clientBuilder(
                                 new ConfigBuilder(server.client().getConfiguration())
                                         .withOnlyHttpWatches(true)
                                         .build(),

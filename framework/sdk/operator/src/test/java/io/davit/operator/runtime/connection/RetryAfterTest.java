@@ -21,7 +21,7 @@ class RetryAfterTest {
 
     @AutoClose
     private final KubernetesClient client =
-            Connections.connect(server.config(), json).build();
+            Connections.clientBuilder(server.config(), json).build();
 
     private final ApiClient api = new ApiClient(client, json, Duration.ofSeconds(30));
 

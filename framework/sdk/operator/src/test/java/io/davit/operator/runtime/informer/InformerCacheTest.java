@@ -43,7 +43,7 @@ class InformerCacheTest {
         KubernetesJson json = new KubernetesJson();
         try (ScriptedServer server = new ScriptedServer(100);
                 KubernetesClient client =
-                        Connections.connect(server.config(), json).build();
+                        Connections.clientBuilder(server.config(), json).build();
                 InformerFactory informerFactory =
                         new InformerFactory(new ApiClient(client, json, Duration.ofMinutes(1)))) {
             InformerCache<ConfigMap> cache =
@@ -71,7 +71,7 @@ class InformerCacheTest {
         KubernetesJson json = new KubernetesJson();
         try (ScriptedServer server = new ScriptedServer(100);
                 KubernetesClient client =
-                        Connections.connect(server.config(), json).build();
+                        Connections.clientBuilder(server.config(), json).build();
                 InformerFactory informerFactory =
                         new InformerFactory(new ApiClient(client, json, Duration.ofMinutes(1)))) {
             WatchScope<ConfigMap> scope = WatchScope.all(Kind.of(ConfigMap.class), Set.of());

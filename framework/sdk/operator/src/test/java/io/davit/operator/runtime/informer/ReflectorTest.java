@@ -133,7 +133,8 @@ class ReflectorTest {
 
     private List<Reflector<ConfigMap>> watch(ScriptedServer server, int count) {
         KubernetesJson json = new KubernetesJson();
-        KubernetesClient client = Connections.connect(server.config(), json).build();
+        KubernetesClient client =
+                Connections.clientBuilder(server.config(), json).build();
         closeables.push(client);
         ApiClient api = new ApiClient(client, json, Duration.ofSeconds(5));
         List<Reflector<ConfigMap>> reflectors =
