@@ -21,8 +21,10 @@ import io.fabric8.kubernetes.api.model.apps.Deployment;
 import io.fabric8.kubernetes.api.model.apps.DeploymentStatus;
 import io.fabric8.kubernetes.api.model.apps.ReplicaSet;
 import io.fabric8.kubernetes.api.model.apps.ReplicaSetStatus;
+import io.fabric8.kubernetes.api.model.apps.RollingUpdateStatefulSetStrategy;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import io.fabric8.kubernetes.api.model.apps.StatefulSetStatus;
+import io.fabric8.kubernetes.api.model.apps.StatefulSetUpdateStrategy;
 import io.fabric8.kubernetes.api.model.batch.v1.Job;
 import io.fabric8.kubernetes.api.model.batch.v1.JobStatus;
 import io.fabric8.kubernetes.client.CustomResource;
@@ -150,8 +152,13 @@ public final class Readiness {
                 && !status.getUpdateRevision().equals(status.getCurrentRevision())
                 && (set.getSpec().getUpdateStrategy() == null
                         || !"OnDelete".equals(set.getSpec().getUpdateStrategy().getType()));
-        return rolling && orDefault(status.getUpdatedReplicas(), 0) < desired
-                ? "%d of %d replicas are updated".formatted(orDefault(status.getUpdatedReplicas(), 0), desired)
+        int partition = Optional.ofNullable(set.getSpec().getUpdateStrategy())
+                .map(StatefulSetUpdateStrategy::getRollingUpdate)
+                .map(RollingUpdateStatefulSetStrategy::getPartition)
+                .orElse(0);
+        int updated = orDefault(status.getUpdatedReplicas(), 0);
+        return rolling && updated < desired - partition
+                ? "%d of %d replicas are updated".formatted(updated, desired - partition)
                 : null;
     }
 
@@ -162,9 +169,11 @@ public final class Readiness {
         }
         int desired = orDefault(status.getDesiredNumberScheduled(), 0);
         int available = orDefault(status.getNumberAvailable(), 0);
-        return available < desired || orDefault(status.getUpdatedNumberScheduled(), 0) < desired
-                ? "%d of %d pods are available".formatted(available, desired)
-                : null;
+        if (available < desired) {
+            return "%d of %d pods are available".formatted(available, desired);
+        }
+        int updated = orDefault(status.getUpdatedNumberScheduled(), 0);
+        return updated < desired ? "%d of %d pods are updated".formatted(updated, desired) : null;
     }
 
     private static @Nullable String checkReplicaSet(ReplicaSet set) {
