@@ -3,6 +3,7 @@ package io.davit.operator.runtime;
 import static io.davit.operator.Resources.labels;
 import static io.davit.operator.Resources.name;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.davit.operator.Desired;
 import io.davit.operator.Operator;
@@ -19,6 +20,9 @@ import io.fabric8.kubernetes.api.model.apps.DeploymentBuilder;
 import io.fabric8.kubernetes.client.CustomResource;
 import io.fabric8.kubernetes.model.annotation.Group;
 import io.fabric8.kubernetes.model.annotation.Version;
+import java.io.FileNotFoundException;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -28,6 +32,7 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.core.io.UrlResource;
 
 class WebPagesTest {
 
@@ -102,7 +107,11 @@ class WebPagesTest {
     static void start() {
         server = new TestServer();
         server.installCrds(WebPage.class);
-        application = server.run(List.of(WebPages.class));
+        application = server.run(
+                List.of(WebPages.class),
+                "davit.management-server.enabled=true",
+                "server.address=127.0.0.1",
+                "management.endpoints.web.exposure.include=operators");
     }
 
     @AfterAll
@@ -151,6 +160,24 @@ class WebPagesTest {
                     assertThat(reason.observed()).containsKey("html");
                     assertThat(reason.waitingFor()).singleElement().asString().contains("Deployment default/hello");
                 });
+    }
+
+    @Test
+    void theActuatorEndpointListsOperatorsAndExplainsAResource() throws Exception {
+        server.client().resource(page("listed", "Hello", null)).create();
+        server.await(ConfigMap.class, "listed", any -> true);
+        TestServer.await("idle operators", application.getBean(Operators.class)::isIdle);
+
+        assertThat(readEndpoint("")).contains("\"leader\":true", "\"name\":\"webpages.example.com\"");
+        assertThat(readEndpoint("/webpages.example.com/default/listed"))
+                .contains("WebPage default/listed", "Deployment default/listed");
+        assertThatThrownBy(() -> readEndpoint("/unknown/default/listed")).isInstanceOf(FileNotFoundException.class);
+    }
+
+    private static String readEndpoint(String path) throws IOException {
+        String port = application.getEnvironment().getRequiredProperty("local.management.port");
+        return new UrlResource("http://127.0.0.1:" + port + "/actuator/operators" + path)
+                .getContentAsString(StandardCharsets.UTF_8);
     }
 
     @Test
