@@ -78,8 +78,8 @@ class ClusterTest {
         for (ProcessHandle etcd : left) {
             etcd.onExit().get(20, TimeUnit.SECONDS);
         }
-        initCluster("c");
-        initCluster("b");
+        launchServer("c");
+        launchServer("b");
         server("c").awaitReady();
         server("b").awaitReady();
         assertThat(hasConfigMap("b", "first")).isTrue();
@@ -126,11 +126,11 @@ class ClusterTest {
     }
 
     private void startServer(String name, String... more) throws IOException {
-        initCluster(name, more);
+        launchServer(name, more);
         server(name).awaitReady();
     }
 
-    private void initCluster(String name, String... more) throws IOException {
+    private void launchServer(String name, String... more) throws IOException {
         runningServers.put(name, UpProcess.start(scratch.resolve(name), more));
     }
 

@@ -130,6 +130,7 @@ class ExampleManifestsTest {
         assertThat(rejected.err()).contains("spec.retention: Invalid value: \"string\"");
         assertThat(kubectl.run("delete", "backup", "database-backup").assertSuccess())
                 .contains("deleted");
+        kubectl.run("delete", "crd", "backups.example.com").assertSuccess();
     }
 
     @ParameterizedTest

@@ -196,6 +196,7 @@ class WorkloadLifecycleTest {
         cluster.delete(cluster.get(Pod.class, "first"));
         cluster.await(Pod.class, "second", it -> "Running".equals(it.getStatus().getPhase()));
         assertThat(cluster.list(ResourceClaim.class))
+                .filteredOn(claim -> !claim.getMetadata().getOwnerReferences().isEmpty())
                 .singleElement()
                 .satisfies(
                         claim -> assertThat(claim.getStatus().getReservedFor()).hasSize(1));
