@@ -25,6 +25,7 @@ final class DependencyGraph {
 
     private final Map<String, GraphNode> nodesByUid = new HashMap<>();
     private final Map<String, Set<String>> dependents = new HashMap<>();
+    private final Map<String, Integer> rechecks = new HashMap<>();
     private final Set<Identity> absentOwners = newBoundedSet();
     private final Set<String> orphaningOwners = newBoundedSet();
     private final Set<String> unblockedOwners = newBoundedSet();
@@ -109,6 +110,11 @@ final class DependencyGraph {
         });
     }
 
+    /** Counts a check of a dependent whose owner no watch has reported, and returns their number since its owners changed. */
+    synchronized int countRecheck(String dependent) {
+        return nodesByUid.containsKey(dependent) ? rechecks.merge(dependent, 1, Integer::sum) : 1;
+    }
+
     /** Returns true only the first time that it is called for an unblocked owner. */
     synchronized boolean isFirstVisit(String owner) {
         return unblockedOwners.add(owner);
@@ -139,6 +145,7 @@ final class DependencyGraph {
     }
 
     private void unlink(GraphNode dependent, Set<String> owners) {
+        rechecks.remove(dependent.uid());
         for (OwnerReference owner : dependent.owners()) {
             dependents.computeIfPresent(owner.getUid(), (any, linked) -> {
                 linked.remove(dependent.uid());

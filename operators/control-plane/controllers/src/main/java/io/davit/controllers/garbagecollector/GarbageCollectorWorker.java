@@ -25,7 +25,7 @@ import java.util.function.Predicate;
 /** Processes individual objects: deletes each, waits for its dependents, or orphans them. */
 final class GarbageCollectorWorker {
 
-    private static final Duration UNKNOWN_KIND_RETRY = Duration.ofSeconds(30);
+    private static final Duration MAX_RECHECK_DELAY = Duration.ofSeconds(30);
 
     /**
      * How long the objects in a terminating namespace are left to the namespace controller before they are processed
@@ -68,11 +68,18 @@ final class GarbageCollectorWorker {
                 if (rest.isPositive()) {
                     return Result.requeueAfter(rest);
                 }
+                // An owner that is deleted before its informer has listed it causes no event.
+                boolean observed = graphNode.owners().stream()
+                        .allMatch(owner -> ownerResolver.isObserved(graphNode, owner)
+                                || ownerResolver.isUnresolvable(graphNode, owner));
                 retryIfStale(graphNode, this::attemptToDelete);
+                if (!observed) {
+                    return recheckLater(graphNode);
+                }
             }
             return Result.done();
         } catch (UnknownKindException e) {
-            return Result.requeueAfter(UNKNOWN_KIND_RETRY);
+            return recheckLater(graphNode);
         } catch (KubernetesClientException e) {
             if (e.getCode() == 404) {
                 return Result.done();
@@ -82,6 +89,11 @@ final class GarbageCollectorWorker {
             }
             throw e;
         }
+    }
+
+    private Result recheckLater(GraphNode dependent) {
+        Duration delay = LATE_EVENT_DELAY.multipliedBy(1L << Math.min(graph.countRecheck(dependent.uid()), 10));
+        return Result.requeueAfter(delay.compareTo(MAX_RECHECK_DELAY) < 0 ? delay : MAX_RECHECK_DELAY);
     }
 
     /**

@@ -66,6 +66,26 @@ final class OwnerResolver {
         return states;
     }
 
+    /** Returns whether a watch has reported the owner, and so will report or has reported its deletion. */
+    boolean isObserved(GraphNode dependent, OwnerReference owner) {
+        return graph.isAbsent(owner, dependent.namespace())
+                || informers
+                        .findResource(owner.getApiVersion(), owner.getKind())
+                        .flatMap(resource -> informers.getCached(
+                                resource, resource.namespaced() ? dependent.namespace() : null, owner.getName()))
+                        .filter(cached -> cached.getUid().equals(owner.getUid()))
+                        .isPresent();
+    }
+
+    /** Returns whether a cluster-scoped object references a namespaced owner. */
+    boolean isUnresolvable(GraphNode dependent, OwnerReference owner) {
+        return dependent.namespace() == null
+                && informers
+                        .findResource(owner.getApiVersion(), owner.getKind())
+                        .filter(ServerResource::namespaced)
+                        .isPresent();
+    }
+
     private OwnerState stateOf(GraphNode dependent, OwnerReference owner) {
         if (graph.isAbsent(owner, dependent.namespace())) {
             return OwnerState.ABSENT;
@@ -73,7 +93,7 @@ final class OwnerResolver {
         ServerResource resource = informers
                 .findResource(owner.getApiVersion(), owner.getKind())
                 .orElseThrow(() -> new UnknownKindException(owner));
-        if (resource.namespaced() && dependent.namespace() == null) {
+        if (isUnresolvable(dependent, owner)) {
             return OwnerState.UNRESOLVABLE;
         }
         String namespace = resource.namespaced() ? dependent.namespace() : null;

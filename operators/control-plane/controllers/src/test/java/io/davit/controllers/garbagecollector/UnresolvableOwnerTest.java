@@ -104,6 +104,28 @@ class UnresolvableOwnerTest {
         assertUnchanged(ofTwo);
     }
 
+    /** Events are not watched, so they stand in for an owner whose informer is reconnecting. */
+    @Test
+    void collectsTheDependentOfAnOwnerThatNoWatchReports() {
+        HasMetadata owner = create("""
+                apiVersion: v1
+                kind: Event
+                metadata: {namespace: default, name: unwatched}
+                involvedObject: {namespace: default, kind: Pod, name: web}
+                """);
+        HasMetadata other = configMap("other-owner");
+        HasMetadata dependent = configMap("of-unwatched", reference("events.k8s.io/v1", owner), reference("v1", other));
+        // The collector has found the Event to exist once it has removed the other reference.
+        delete(other, DeletionPropagation.BACKGROUND, configMap("of-other", reference("v1", other)));
+        client.resource(dependent)
+                .waitUntilCondition(
+                        each -> each.getMetadata().getOwnerReferences().size() == 1, 30, TimeUnit.SECONDS);
+
+        delete(owner, DeletionPropagation.BACKGROUND, dependent);
+
+        assertThat(client.resource(dependent).get()).isNull();
+    }
+
     @Test
     void resolvesOwnersOnlyInServedApiVersions() {
         HasMetadata owner = create("""
