@@ -51,8 +51,10 @@ public final class S3BlobStore implements BlobStore {
     private static final int CONFLICT = 409;
     private static final int PRECONDITION_FAILED = 412;
     private static final int RANGE_NOT_SATISFIABLE = 416;
-    private static final int SMALL_BODY_BYTES = 64 << 10;
     private static final int NOT_IMPLEMENTED = 501;
+
+    /** A body up to this size is sent at once, and is cheap to send again as a test of conditional writes. */
+    private static final int SMALL_BODY_BYTES = 64 << 10;
 
     private final S3Bucket bucket;
     private final S3Upload upload;

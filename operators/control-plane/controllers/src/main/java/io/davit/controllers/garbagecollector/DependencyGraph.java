@@ -110,7 +110,7 @@ final class DependencyGraph {
         });
     }
 
-    /** Counts a check of a dependent whose owner no watch has reported, and returns their number since its owners changed. */
+    /** Increments and returns the dependent's recheck count, which is reset when its owners change. */
     synchronized int countRecheck(String dependent) {
         return nodesByUid.containsKey(dependent) ? rechecks.merge(dependent, 1, Integer::sum) : 1;
     }

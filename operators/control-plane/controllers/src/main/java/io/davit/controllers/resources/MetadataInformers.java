@@ -54,7 +54,7 @@ public final class MetadataInformers {
 
     /**
      * Adds a listener before the watches start. The first controller to do so maintains the watches for all, so each
-     * must wrap its reconcile function with {@link Started#beside}.
+     * must wrap its reconcile function with {@link ClusterInformers#gateOnCacheSync}.
      */
     public synchronized ClusterInformers register(Cluster cluster, Listener listener) {
         ClusterInformers started =
